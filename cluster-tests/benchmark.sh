@@ -17,6 +17,6 @@ if [ ! -x "$distribution/bin/muster" ] || [ ! -f "$out/stamp" ] || [ -n "$(find 
   touch "$out/stamp"
 fi
 
-exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xms1g -Xmx1g -XX:+UseParallelGC \
+exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xms1g -Xmx1g -XX:+UseParallelGC --enable-native-access=ALL-UNNAMED \
   -Dbenchmark.distribution="$distribution" -Dlogback.configurationFile=src/bench/logback.xml \
   -cp "$out/classes:$PWD/target/test-classes:$(cat "$out/classpath")" io.muster.bench.BenchmarkCommand "$@"

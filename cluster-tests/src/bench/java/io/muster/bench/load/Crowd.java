@@ -126,6 +126,12 @@ public final class Crowd implements AutoCloseable {
         return perSecond;
     }
 
+    /** Like {@link #joinAndCommit}, but the members then go on to commit for this long. */
+    public void joinAndWarmUp(Duration duration) {
+        joinAndCommit();
+        repeat(consumers, duration, PacedConsumer::commitSync);
+    }
+
     /** Some clients describe all groups, again and again. They must have one coordinator. Returns the requests per second. */
     public double repeatDescribes(int clients, Duration duration) {
         List<String> groupIds =

@@ -36,7 +36,6 @@ public final class LoadMember {
     private @Nullable EncodedRequest keepAlive;
 
     private int intervalMillis;
-    private long offset;
     private long lastAnswerNanos;
     private long longestGapNanos;
     private boolean fenced;
@@ -61,7 +60,7 @@ public final class LoadMember {
         });
     }
 
-    /** Commits the next offset of the first partition that it owns. Fails if it has lost its partitions. */
+    /** Commits offset 0, the end of an empty log, for the first partition that it owns. Fails if it has lost its partitions. */
     public void commit(Consumer<Errors> onEnd) {
         if (owned.isEmpty()) {
             onEnd.accept(Errors.UNKNOWN_MEMBER_ID);
@@ -73,7 +72,7 @@ public final class LoadMember {
                 .setTopicId(group.topic().id())
                 .setPartitions(List.of(new OffsetCommitRequestPartition()
                         .setPartitionIndex(owned.get(0))
-                        .setCommittedOffset(++offset)));
+                        .setCommittedOffset(0)));
         OffsetCommitRequestData request = new OffsetCommitRequestData()
                 .setGroupId(group.id())
                 .setMemberId(id)

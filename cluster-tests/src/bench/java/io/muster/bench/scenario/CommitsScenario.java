@@ -10,6 +10,7 @@ import io.muster.bench.report.Reading;
 import io.muster.bench.report.ResultTable;
 import io.muster.bench.scenario.ScenarioRun.Turn;
 import io.muster.bench.servers.Contender;
+import io.muster.bench.servers.ProxyCpu;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,8 @@ final class CommitsScenario implements BenchmarkScenario {
                 "%d groups of %d consumers share %d connections, each with one commit in flight."
                         .formatted(GROUPS, MEMBERS, CONNECTIONS),
                 Figure.of("per second", Contender.ONE_BROKER, Contender.BARE_RELAY),
-                Figure.of("proxy CPU each, µs"),
+                Figure.of("CPU of the proxy's threads, µs each"),
+                Figure.of("of its process"),
                 Figure.of("p99, ms"));
         LoadTopic topic = run.testbed().oneBroker().createTopic(MEMBERS);
         List<Turn> turns = new ArrayList<>();
@@ -55,9 +57,15 @@ final class CommitsScenario implements BenchmarkScenario {
     private static Reading saturate(GroupLoad load, Contender contender, Duration duration) {
         load.start(); // a commit does not renew a session
         load.pause();
-        Duration before = contender.cpuTime();
+        ProxyCpu before = ProxyCpu.of(contender);
         ClosedLoop.Result result = load.saturate(LoadMember::commit, 1, duration);
-        double cpuMicros = 1000 * ScenarioRun.proxyCpuMillis(contender, before);
-        return Reading.of(contender.name(), result.perSecond(), cpuMicros / result.requests(), result.p99Millis());
+        ProxyCpu millis = ProxyCpu.of(contender).minus(before);
+        double thousands = result.requests() / 1000.0;
+        return Reading.of(
+                contender.name(),
+                result.perSecond(),
+                millis.threads() / thousands,
+                millis.process() / thousands,
+                result.p99Millis());
     }
 }

@@ -124,7 +124,7 @@ final class FailoverScenario implements BenchmarkScenario {
         muster.recover();
         LoadTopic topic = kafka.createTopic(PARTITIONS);
         run.testbed().settle(SETTLE_LIMIT);
-        Contender leader = muster.atLeader();
+        Contender leader = muster.withAllGateways(muster.atLeader());
         Contender follower = muster.atFollower();
         try (Bystander bystander = Bystander.start(follower, kafka.createTopic(Bystander.MEMBERS));
                 GroupLoad load = new GroupLoad(MemberCodec.CONSUMER, topic, INTERVAL)) {

@@ -97,7 +97,7 @@ final class FleetScenario implements BenchmarkScenario {
         Duration brokerBefore = broker.cpuTime();
         load.consumeFor(WINDOW, DEFAULT_INTERVAL);
         double seconds = (System.nanoTime() - startNanos) / 1e9;
-        double musterRate = ScenarioRun.proxyCpuMillis(contender, contenderBefore) / seconds;
+        double musterRate = ScenarioRun.musterCpuMillis(contender, contenderBefore) / seconds;
         double brokerRate = ScenarioRun.millis(broker.cpuTime().minus(brokerBefore)) / seconds;
         return bystander.reading(
                 contender.name(),

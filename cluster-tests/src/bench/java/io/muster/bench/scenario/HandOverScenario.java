@@ -76,7 +76,7 @@ final class HandOverScenario implements BenchmarkScenario {
         }
         LoadTopic topic = run.testbed().oneBroker().createTopic(CROWD_GROUP_SIZE);
         try (Crowd crowd = new Crowd(
-                muster.bootstrap(),
+                run.testbed().muster().withAllGateways(muster).bootstrap(),
                 topic,
                 members / CROWD_GROUP_SIZE,
                 CROWD_GROUP_SIZE,

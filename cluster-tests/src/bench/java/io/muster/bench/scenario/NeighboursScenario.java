@@ -23,6 +23,9 @@ final class NeighboursScenario implements BenchmarkScenario {
     private static final String OVERLOAD = "overload";
     private static final Duration SETTLE_LIMIT = Duration.ofSeconds(3);
 
+    /** The rate of commits rises for about 40 s, while Java compiles their way. */
+    private static final int WARM_UP_WINDOWS = 6;
+
     /** The usual load comes last, so that it has the warmest servers. */
     private static final List<Integer> LOAD_FACTORS = List.of(2, 10, 1);
 
@@ -44,17 +47,19 @@ final class NeighboursScenario implements BenchmarkScenario {
         int described = run.effort().largeGroup();
         int clients = 3 * described / 10;
         Duration window = run.effort().loopTime();
+        Duration warmUp = window.multipliedBy(WARM_UP_WINDOWS);
         ResultTable table = new ResultTable(
                 ("For %d s, %d clients with a connection each join a new group and leave it, or commit, as fast as they are answered."
                                 + " Or %d clients describe %s empty groups in each request. In the overload, each client joins a new"
                                 + " group, fetches its offset, commits and leaves. There are as many clients, or 2 or 10 times as"
                                 + " many, and the peak is the best of these rates. The loops run in this order on servers that have just"
-                                + " started.%s")
+                                + " started, and the warm commits follow %d s of commits that do not count.%s")
                         .formatted(
                                 window.toSeconds(),
                                 clients,
                                 DESCRIBERS,
                                 ResultTable.format(described),
+                                warmUp.toSeconds(),
                                 Bystander.CONDITIONS),
                 Bystander.figuresAfter(
                         Figure.of("per second", Contender.ONE_BROKER),
@@ -68,7 +73,11 @@ final class NeighboursScenario implements BenchmarkScenario {
                         NeighboursScenario::leaveEmptyGroups,
                         crowd -> crowd.repeatDescribes(DESCRIBERS, window)),
                 new Loop("joins", clients, crowd -> {}, crowd -> crowd.repeatJoins(window)),
-                new Loop("commits, warm", clients, Crowd::joinAndCommit, crowd -> crowd.repeatCommits(window)));
+                new Loop(
+                        "commits, warm",
+                        clients,
+                        crowd -> crowd.joinAndWarmUp(warmUp),
+                        crowd -> crowd.repeatCommits(window)));
         List<Loop> overload = LOAD_FACTORS.stream()
                 .map(factor -> new Loop(
                         OVERLOAD + " x" + factor, factor * clients, crowd -> {}, crowd -> crowd.repeatJobs(window)))

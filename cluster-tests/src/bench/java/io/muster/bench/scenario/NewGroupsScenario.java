@@ -160,7 +160,11 @@ final class NewGroupsScenario implements BenchmarkScenario {
         }
 
         private Contender contender() {
-            return isMuster() ? run.testbed().muster().atFollower() : kafka.contender();
+            if (!isMuster()) {
+                return kafka.contender();
+            }
+            MeasuredMuster muster = run.testbed().muster();
+            return muster.withAllGateways(muster.atFollower());
         }
 
         private boolean isMuster() {

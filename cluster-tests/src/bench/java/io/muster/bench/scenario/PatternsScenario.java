@@ -74,7 +74,7 @@ final class PatternsScenario implements BenchmarkScenario {
         Duration brokerBefore = broker.cpuTime();
         long p99Nanos = load.heartbeatFor(WINDOW).getValueAtPercentile(99);
         double seconds = (System.nanoTime() - startNanos) / 1e9;
-        double musterRate = ScenarioRun.proxyCpuMillis(contender, contenderBefore) / seconds;
+        double musterRate = ScenarioRun.musterCpuMillis(contender, contenderBefore) / seconds;
         double brokerRate = ScenarioRun.millis(broker.cpuTime().minus(brokerBefore)) / seconds;
         return Reading.of(
                 contender.name(),

@@ -6,6 +6,7 @@ import io.muster.bench.report.ResultTable;
 import io.muster.bench.scenario.ScenarioRun.Turn;
 import io.muster.bench.servers.Contender;
 import io.muster.bench.servers.MeasuredKafka;
+import io.muster.bench.servers.ProxyCpu;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,8 @@ final class RecordsScenario implements BenchmarkScenario {
                 "Kafka's Java clients write records of 1 kB to %d partitions and read them back. TLS ends at the broker, or at a fourth process that is only a gateway."
                         .formatted(PARTITIONS),
                 Figure.of("MB/s", Contender.ONE_BROKER),
-                Figure.of("proxy CPU, ms per MB", Contender.BARE_RELAY));
+                Figure.of("CPU of the proxy's threads, ms per MB", Contender.BARE_RELAY),
+                Figure.of("of its process"));
         MeasuredKafka kafka = run.testbed().oneBroker();
         Duration duration = run.effort().roundTime();
         List<Turn> producers = new ArrayList<>();
@@ -126,11 +128,12 @@ final class RecordsScenario implements BenchmarkScenario {
 
     /** @param transfer returns the number of records */
     private static Reading time(Contender contender, Callable<Long> transfer) throws Exception {
-        Duration cpuBefore = contender.cpuTime();
+        ProxyCpu before = ProxyCpu.of(contender);
         long start = System.nanoTime();
         double megabytes = transfer.call() * RECORD_BYTES / 1e6;
         double seconds = (System.nanoTime() - start) / 1e9;
-        double cpuMillis = ScenarioRun.proxyCpuMillis(contender, cpuBefore);
-        return Reading.of(contender.name(), megabytes / seconds, cpuMillis / megabytes);
+        ProxyCpu millis = ProxyCpu.of(contender).minus(before);
+        return Reading.of(
+                contender.name(), megabytes / seconds, millis.threads() / megabytes, millis.process() / megabytes);
     }
 }

@@ -176,8 +176,8 @@ public final class ScenarioRun implements AutoCloseable {
         }
     }
 
-    /** The CPU time of a proxy since an earlier reading, or NaN for the way without one. */
-    static double proxyCpuMillis(Contender contender, Duration before) {
+    /** The CPU time of all nodes since an earlier reading, or NaN for the way without Muster. */
+    static double musterCpuMillis(Contender contender, Duration before) {
         return contender.name().startsWith(Contender.ONE_BROKER)
                 ? Double.NaN
                 : millis(contender.cpuTime().minus(before));

@@ -56,7 +56,7 @@ final class ServerRollScenario implements BenchmarkScenario {
 
     private static List<Reading> rollNodes(ScenarioRun run) throws Exception {
         try (MeasuredMuster muster = run.testbed().newMusterOnThreeBrokers()) {
-            return roll(run, muster.atLeader(), muster.nodeStops(), muster::recover);
+            return roll(run, muster.withAllGateways(muster.atLeader()), muster.nodeStops(), muster::recover);
         }
     }
 

@@ -16,6 +16,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 
 /** The least that a proxy costs: it copies bytes between two sockets on one event loop, and knows nothing of Kafka. */
 public final class BareRelay {
@@ -31,6 +32,7 @@ public final class BareRelay {
         Channel listener = new ServerBootstrap()
                 .group(new MultiThreadIoEventLoopGroup(
                         Runtime.getRuntime().availableProcessors(),
+                        new DefaultThreadFactory(ProxyCpu.THREADS),
                         epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory()))
                 .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
                 .childOption(ChannelOption.TCP_NODELAY, true)

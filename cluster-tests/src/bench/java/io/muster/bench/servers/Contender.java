@@ -9,7 +9,7 @@ import java.util.Map;
  * What clients are pointed at: a row of a table.
  *
  * @param bootstrap {@code host:port}, separated by commas
- * @param processes whose CPU time counts; for a proxy, not the broker behind it
+ * @param processes whose CPU time counts; for a proxy, first the one that clients connect to, and not the broker behind it
  * @param security what Kafka's clients need to connect
  */
 public record Contender(String name, String bootstrap, List<ProcessHandle> processes, Map<String, Object> security) {

@@ -38,6 +38,15 @@ public final class MeasuredMuster implements AutoCloseable {
         return contender(name + ", via follower", cluster.others(leader).get(0));
     }
 
+    /** The same row for clients that also know the other gateways. Java clients choose among them at random. */
+    public Contender withAllGateways(Contender first) {
+        String bootstrap = Stream.concat(
+                        Stream.of(first.bootstrap()), cluster.nodes().stream().map(MeasuredMuster::address))
+                .distinct()
+                .collect(Collectors.joining(","));
+        return new Contender(first.name(), bootstrap, first.processes());
+    }
+
     /** Runs an admin command in this process, and fails if it does. Returns what it has printed. */
     public String run(String command) {
         AdminRun run = leader.run(command);
@@ -70,11 +79,7 @@ public final class MeasuredMuster implements AutoCloseable {
         gateway.addConfigEdit(text -> text.replaceFirst("  - \\{id: .*\\R", founders));
         addedGateways.add(gateway);
         gateway.restart();
-        return new Contender(
-                "a gateway, TLS",
-                gateway.host() + ":" + gateway.gatewayPort(),
-                List.of(process(gateway)),
-                keys.clientConfig());
+        return new Contender("a gateway, TLS", address(gateway), List.of(process(gateway)), keys.clientConfig());
     }
 
     /** They would take a share of a later scenario's claims, and their CPU time would not count. */
@@ -125,13 +130,16 @@ public final class MeasuredMuster implements AutoCloseable {
     }
 
     private Contender contender(String row, MusterNode gateway) {
-        String bootstrap = Stream.concat(Stream.of(gateway), cluster.others(gateway).stream())
-                .map(node -> node.host() + ":" + node.gatewayPort())
-                .collect(Collectors.joining(","));
         return new Contender(
                 row,
-                bootstrap,
-                cluster.nodes().stream().map(MeasuredMuster::process).toList());
+                address(gateway),
+                Stream.concat(Stream.of(gateway), cluster.others(gateway).stream())
+                        .map(MeasuredMuster::process)
+                        .toList());
+    }
+
+    private static String address(MusterNode gateway) {
+        return gateway.host() + ":" + gateway.gatewayPort();
     }
 
     public static ProcessHandle process(MusterNode node) {
