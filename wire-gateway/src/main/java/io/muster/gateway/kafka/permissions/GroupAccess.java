@@ -9,8 +9,9 @@ import org.apache.kafka.common.protocol.Errors;
  * @param error GROUP_AUTHORIZATION_FAILED if it may not describe it, NOT_COORDINATOR and the like if the broker did not say what else
  *     it may do
  * @param operations one bit per operation; {@link #UNKNOWN} if there is an error
+ * @param use what the same response shows of the group
  */
-public record GroupAccess(Errors error, int operations) {
+public record GroupAccess(Errors error, int operations, BrokerGroupUse use) {
     /** Kafka's value for operations that were not requested. */
     public static final int UNKNOWN = Integer.MIN_VALUE;
 

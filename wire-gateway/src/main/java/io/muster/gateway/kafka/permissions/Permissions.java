@@ -175,7 +175,10 @@ public final class Permissions {
                     .groups()
                     .forEach(group -> access.put(
                             group.groupId(),
-                            new GroupAccess(Errors.forCode(group.errorCode()), group.authorizedOperations())));
+                            new GroupAccess(
+                                    Errors.forCode(group.errorCode()),
+                                    group.authorizedOperations(),
+                                    BrokerGroupUse.of(group))));
             return access;
         });
     }

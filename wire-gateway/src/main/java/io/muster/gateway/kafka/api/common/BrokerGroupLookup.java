@@ -8,11 +8,15 @@ import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.claim.MusterMembers;
 import io.muster.gateway.kafka.offsets.ClientUpstream;
+import io.muster.gateway.kafka.permissions.BrokerGroupUse;
+import io.muster.gateway.kafka.permissions.GroupAccess;
 import io.muster.gateway.message.ErrorMapper;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.apache.kafka.common.errors.RetriableException;
@@ -81,47 +85,58 @@ public final class BrokerGroupLookup {
 
     /**
      * Replaces the coordinator's response for each group that turns out to be the brokers'. Tools then go on to describe it as a classic
-     * group. Takes at most one request, and changes nothing if that fails.
+     * group. Takes at most one request, for the groups that the permission check has not shown, and goes on without it if that fails.
      *
      * @param responses to describe commands, by group id
+     * @param access from the permission check of the same request, for each of these groups
      * @param isOwned whether the gateway knows that a group is Muster's
      */
     public static CompletableFuture<Map<String, Response>> unlessOnBrokers(
-            Map<String, Response> responses, Predicate<String> isOwned, GroupType type, ClientUpstream upstream) {
-        Map<String, Predicate<DescribedGroup>> checks = new LinkedHashMap<>();
-        responses.forEach(
-                (id, response) -> checkFor(response, isOwned.test(id)).ifPresent(check -> checks.put(id, check)));
-        if (checks.isEmpty()) {
-            return CompletableFuture.completedFuture(responses);
+            Map<String, Response> responses,
+            Map<String, GroupAccess> access,
+            Predicate<String> isOwned,
+            GroupType type,
+            ClientUpstream upstream) {
+        Map<String, Response> result = new LinkedHashMap<>(responses);
+        List<String> unknown = new ArrayList<>();
+        responses.forEach((id, response) -> {
+            Set<BrokerGroupUse> theirs = usesOfBrokers(response, isOwned.test(id));
+            BrokerGroupUse use = Objects.requireNonNull(access.get(id)).use();
+            if (theirs.contains(use)) {
+                result.put(id, ofAnotherType(id, type));
+            } else if (use == BrokerGroupUse.NOT_SHOWN && !theirs.isEmpty()) {
+                unknown.add(id);
+            }
+        });
+        if (unknown.isEmpty() || version(upstream) < DESCRIBE_GROUPS) {
+            return CompletableFuture.completedFuture(result);
         }
-        return describe(List.copyOf(checks.keySet()), upstream)
+        return describe(unknown, upstream)
+                .exceptionally(unreachable -> List.of())
                 .thenApply(groups -> {
-                    Map<String, Response> replaced = new LinkedHashMap<>(responses);
-                    for (DescribedGroup group : groups) {
-                        Predicate<DescribedGroup> isTheirs = checks.get(group.groupId());
-                        if (isTheirs != null && isTheirs.test(group)) {
-                            replaced.put(group.groupId(), ofAnotherType(group.groupId(), type));
-                        }
-                    }
-                    return replaced;
-                })
-                .exceptionally(unreachable -> responses);
+                    groups.forEach(group -> result.computeIfPresent(
+                            group.groupId(),
+                            (id, response) ->
+                                    usesOfBrokers(response, isOwned.test(id)).contains(BrokerGroupUse.of(group))
+                                            ? ofAnotherType(id, type)
+                                            : response));
+                    return result;
+                });
     }
 
     /** What shows that a group is the brokers'; empty if the coordinator's response stands in any case. */
-    private static Optional<Predicate<DescribedGroup>> checkFor(Response response, boolean owned) {
+    private static Set<BrokerGroupUse> usesOfBrokers(Response response, boolean owned) {
         if (isUnavailable(response) && !owned) {
-            return Optional.of(group -> exists(group) && !hasMusterMember(group));
+            return Set.of(BrokerGroupUse.EMPTY, BrokerGroupUse.CLIENTS);
         }
         if (Answers.isNotFound(response)) {
-            return Optional.of(BrokerGroupLookup::exists);
+            return Set.of(BrokerGroupUse.EMPTY, BrokerGroupUse.MUSTER, BrokerGroupUse.CLIENTS);
         }
         if (response instanceof GroupDescription description && description.state() == GroupState.EMPTY) {
             // Clients may have started on the brokers since Muster gave up its claim.
-            return Optional.of(
-                    group -> isOfAnotherType(group) || (!group.members().isEmpty() && !hasMusterMember(group)));
+            return Set.of(BrokerGroupUse.CLIENTS);
         }
-        return Optional.empty();
+        return Set.of();
     }
 
     private static boolean isUnavailable(Response response) {
@@ -132,7 +147,7 @@ public final class BrokerGroupLookup {
     /** Whether the broker says that it has no such group. It does not tell a client that may not describe the group. */
     public static CompletableFuture<Boolean> isAbsent(String groupId, ClientUpstream upstream) {
         return describe(groupId, upstream)
-                .thenApply(group -> group.errorCode() == Errors.GROUP_ID_NOT_FOUND.code() && !isOfAnotherType(group))
+                .thenApply(group -> group.errorCode() == Errors.GROUP_ID_NOT_FOUND.code() && !exists(group))
                 .exceptionally(unreachable -> false);
     }
 
@@ -173,16 +188,6 @@ public final class BrokerGroupLookup {
     }
 
     private static boolean exists(DescribedGroup group) {
-        return (group.errorCode() == Errors.NONE.code() && !group.groupState().equals(ClassicView.DEAD))
-                || isOfAnotherType(group);
-    }
-
-    private static boolean isOfAnotherType(DescribedGroup group) {
-        String message = group.errorMessage();
-        return message != null && message.endsWith("is not a classic group.");
-    }
-
-    private static boolean hasMusterMember(DescribedGroup group) {
-        return group.members().stream().anyMatch(member -> MusterMembers.isOurs(member.groupInstanceId()));
+        return BrokerGroupUse.of(group) != BrokerGroupUse.NOT_SHOWN;
     }
 }

@@ -140,7 +140,7 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
                     .distinct()
                     .filter(id -> isAllowed(access.get(id)))
                     .toList();
-            return responses(allowed, session.upstream()).thenApply(responses -> {
+            return responses(allowed, access, session.upstream()).thenApply(responses -> {
                 responses.forEach(request::onAnswer);
                 return groupIds.stream()
                         .map(id -> outcome(id, responses.get(id), access.get(id)))
@@ -154,15 +154,16 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
     }
 
     /** A command for a shard without a leader would wait for one. A group of the brokers does not need that, so the broker is asked first. */
-    private CompletableFuture<Map<String, Response>> responses(List<String> groupIds, ClientUpstream upstream) {
+    private CompletableFuture<Map<String, Response>> responses(
+            List<String> groupIds, Map<String, GroupAccess> access, ClientUpstream upstream) {
         Map<String, Response> leaderless = new LinkedHashMap<>();
         groupIds.stream().filter(id -> !coordinator.hasLeader(id)).forEach(id -> leaderless.put(id, NO_LEADER));
-        return unlessOnBrokers(leaderless, upstream).thenCompose(early -> {
+        return unlessOnBrokers(leaderless, access, upstream).thenCompose(early -> {
             List<String> rest = groupIds.stream()
                     .filter(id -> !Answers.isNotFound(early.getOrDefault(id, NO_LEADER)))
                     .toList();
             return Answers.byGroup(rest, id -> coordinator.submit(new GroupCommand.Describe(id, type)))
-                    .thenCompose(own -> unlessOnBrokers(own, upstream))
+                    .thenCompose(own -> unlessOnBrokers(own, access, upstream))
                     .thenApply(late -> {
                         Map<String, Response> all = new HashMap<>(early);
                         all.putAll(late);
@@ -172,8 +173,8 @@ abstract class TypedDescribeApi<Q extends ApiMessage, D extends GroupDescription
     }
 
     private CompletableFuture<Map<String, Response>> unlessOnBrokers(
-            Map<String, Response> responses, ClientUpstream upstream) {
-        return BrokerGroupLookup.unlessOnBrokers(responses, coordinator::owns, type, upstream);
+            Map<String, Response> responses, Map<String, GroupAccess> access, ClientUpstream upstream) {
+        return BrokerGroupLookup.unlessOnBrokers(responses, access, coordinator::owns, type, upstream);
     }
 
     /** @param response null if the client is not allowed to describe the group */

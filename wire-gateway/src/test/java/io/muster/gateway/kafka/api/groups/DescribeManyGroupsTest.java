@@ -40,9 +40,17 @@ class DescribeManyGroupsTest {
     private final Shard coordinator = new Shard();
     private final Broker broker = new Broker(coordinator);
 
-    /** Each batch of 250 takes a permission check and a look-up. Groups that are not found take one more request together. */
+    /** Each batch of 250 takes a permission check, and a look-up of the groups that it has not shown. Groups that are not found take one more request together. */
     @ParameterizedTest
-    @CsvSource({"empty, 80", "absent, 81", "leaderless-classic, 81", "leaderless, 120"})
+    @CsvSource({
+        "empty-claimed, 40",
+        "empty-unused, 40",
+        "classic, 41",
+        "leaderless-classic, 41",
+        "empty, 80",
+        "absent, 81",
+        "leaderless, 120"
+    })
     void manyGroups_costAFewBrokerRequestsPerBatch(String kind, int requests) throws MalformedRequestException {
         // When
         List<String> answers = describe(many(kind));
@@ -66,6 +74,9 @@ class DescribeManyGroupsTest {
         assertThat(describe(List.of(
                         "empty",
                         "empty-classic",
+                        "empty-modern",
+                        "empty-claimed",
+                        "empty-unused",
                         "absent",
                         "classic",
                         "denied",
@@ -76,6 +87,9 @@ class DescribeManyGroupsTest {
                         "denied GROUP_AUTHORIZATION_FAILED null",
                         "empty NONE null",
                         "empty-classic GROUP_ID_NOT_FOUND Group empty-classic is not a consumer group.",
+                        "empty-modern GROUP_ID_NOT_FOUND Group empty-modern is not a consumer group.",
+                        "empty-claimed NONE null",
+                        "empty-unused NONE null",
                         "absent GROUP_ID_NOT_FOUND Not found.",
                         "classic GROUP_ID_NOT_FOUND Group classic is not a consumer group.",
                         "leaderless COORDINATOR_NOT_AVAILABLE No leader.",
@@ -89,8 +103,20 @@ class DescribeManyGroupsTest {
         broker.failsLookups = true;
 
         // Then
-        assertThat(describe(List.of("empty-classic", "classic")))
-                .containsExactly("empty-classic NONE null", "classic GROUP_ID_NOT_FOUND Not found.");
+        assertThat(describe(List.of("empty-modern", "modern")))
+                .containsExactly("empty-modern NONE null", "modern GROUP_ID_NOT_FOUND Not found.");
+    }
+
+    @Test
+    void brokerWithoutVersion6_isAskedOncePerBatch() throws MalformedRequestException {
+        // Given
+        broker.describeVersion = 5;
+
+        // When
+        describe(many("empty"));
+
+        // Then
+        assertThat(broker.requests).isEqualTo(40);
     }
 
     private static List<String> many(String kind) {
@@ -144,9 +170,15 @@ class DescribeManyGroupsTest {
     private static final class Broker extends OpenSession {
         private int requests;
         private boolean failsLookups;
+        private short describeVersion = 6;
 
         Broker(Shard coordinator) {
             super(coordinator);
+        }
+
+        @Override
+        public short maxVersion(ApiKeys api) {
+            return api == ApiKeys.DESCRIBE_GROUPS ? describeVersion : super.maxVersion(api);
         }
 
         @Override
@@ -158,16 +190,27 @@ class DescribeManyGroupsTest {
             if (failsLookups && !asked.includeAuthorizedOperations()) {
                 return CompletableFuture.failedFuture(new IOException("no answer"));
             }
-            List<DescribedGroup> groups =
-                    new ArrayList<>(asked.groups().stream().map(Broker::group).toList());
+            List<DescribedGroup> groups = new ArrayList<>(
+                    asked.groups().stream().map(id -> group(id, version)).toList());
             Collections.reverse(groups); // a broker does not keep the order of the request
             return completedFuture(new DescribeGroupsResponseData().setGroups(groups));
         }
 
-        private static DescribedGroup group(String groupId) {
+        private static DescribedGroup group(String groupId, short version) {
             DescribedGroup group = new DescribedGroup().setGroupId(groupId);
             if (groupId.equals("denied")) {
                 return group.setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code());
+            }
+            if (groupId.contains("modern") && version >= 6) {
+                return group.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code())
+                        .setErrorMessage("Group " + groupId + " is not a classic group.");
+            }
+            if (groupId.contains("claimed")) {
+                return group.setGroupState("Stable")
+                        .setMembers(List.of(new DescribedGroupMember().setGroupInstanceId("muster-blue")));
+            }
+            if (groupId.contains("unused")) {
+                return group.setGroupState("Empty");
             }
             return groupId.contains("classic")
                     ? group.setGroupState("Stable").setMembers(List.of(new DescribedGroupMember()))
