@@ -218,7 +218,8 @@ public final class OffsetReader {
         return epochs.divergences(beyondEnd(commits, logs), commits, logs.values());
     }
 
-    private static List<TopicPartition> beyondEnd(
+    /** The partitions whose commit lies beyond the end of their log. */
+    public static List<TopicPartition> beyondEnd(
             Map<TopicPartition, OffsetAndMetadata> commits, Result<LogOffsets> logs) {
         List<TopicPartition> beyond = new ArrayList<>();
         commits.forEach((partition, commit) -> {

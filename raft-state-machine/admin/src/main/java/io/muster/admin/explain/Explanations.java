@@ -53,11 +53,19 @@ public final class Explanations {
 
     /** Explains a group, which need not exist. The cost is O(members + partitions), so do not call this on a shard's thread. */
     public static GroupExplanation of(LeaderSnapshot leader) {
+        return of(leader, GroupFacts.of(leader));
+    }
+
+    /** Explains a group whose facts the caller has already gathered. */
+    public static GroupExplanation of(GroupFacts facts) {
+        return of(facts.leader(), Optional.of(facts));
+    }
+
+    private static GroupExplanation of(LeaderSnapshot leader, Optional<GroupFacts> found) {
         List<HistoryEntry> history = leader.snapshot().history();
         KnownMembers members = new KnownMembers(leader.snapshot().group().typed(), history);
         Rebalances divider = new Rebalances(members, leader.atMillis());
         List<Rebalance> past = divider.of(history);
-        Optional<GroupFacts> found = GroupFacts.of(leader);
         List<Rebalance> rebalances =
                 found.map(facts -> divider.withPresentHoldUp(past, facts)).orElse(past);
         GroupExplanation.Builder explanation = GroupExplanation.newBuilder()
@@ -117,6 +125,9 @@ public final class Explanations {
 
     /** Adds the group's refusals, latest first, and the findings that follow from them. */
     public static GroupExplanation withRefusals(GroupExplanation explanation, List<Refusal> refusals) {
+        if (refusals.isEmpty()) {
+            return explanation;
+        }
         GroupExplanation refused =
                 explanation.toBuilder().addAllRefusals(refusals).build();
         GroupExplanation.Builder revised = refused.toBuilder().clearFindings();

@@ -241,6 +241,9 @@ public record WaitFindings(GroupFacts facts) {
     /** Reports the members whose next step needs only their next heartbeat, and does not wait for another member. */
     private Stream<Finding.Builder> nextHeartbeats() {
         int epoch = facts.typed().assignmentEpoch();
+        if (facts.members().stream().allMatch(member -> member.member().isReconciledTo(epoch))) {
+            return Stream.empty();
+        }
         TaskFootprints footprints = facts.footprints();
         Set<TaskId> held = new HashSet<>();
         facts.members()

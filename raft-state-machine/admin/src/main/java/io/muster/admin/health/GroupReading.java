@@ -3,6 +3,7 @@ package io.muster.admin.health;
 import io.muster.admin.explain.BrokerExplanations;
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.Symptoms;
+import io.muster.admin.facts.GroupFacts;
 import io.muster.admin.health.SampledGroups.Sample;
 import io.muster.admin.report.TopicDrift;
 import io.muster.admin.report.TopologyReport;
@@ -50,13 +51,14 @@ record GroupReading(
     /** Reads a group that Muster coordinates, which must exist. The cost is O(members + partitions). */
     static GroupReading ofOwned(LeaderSnapshot leader, ShardLeadership leadership, TopicDrift drift) {
         GroupSnapshot snapshot = leader.snapshot();
-        GroupDetails group = AdminGroupCodec.encode(new GroupObservation(
-                        snapshot.inspect().orElseThrow(), leader.claim(), Map.of(), leader.atMillis()))
+        GroupFacts facts = GroupFacts.of(leader).orElseThrow();
+        GroupDetails group = AdminGroupCodec.encode(
+                        new GroupObservation(facts.inspection(), leader.claim(), Map.of(), leader.atMillis()))
                 .build();
         return of(
                 group,
                 versions(group, snapshot),
-                Explanations.withDrift(Explanations.of(leader), drift),
+                Explanations.withDrift(Explanations.of(facts), drift),
                 snapshot,
                 leadership);
     }

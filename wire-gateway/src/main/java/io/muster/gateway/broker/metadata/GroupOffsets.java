@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -119,16 +120,24 @@ public final class GroupOffsets implements BrokerOffsets, BatchedOffsets, Partit
                     byGroup.forEach(union::addAll);
                     return reader.logs(union, Search.NONE, retryMillis);
                 });
+        Map<Set<TopicPartition>, CompletableFuture<Result<LogOffsets>>> confirmations = new ConcurrentHashMap<>();
         return groups.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,
                         group -> group.getValue()
-                                .thenCompose(commits -> logs.thenCompose(read -> reading(commits, read)))));
+                                .thenCompose(
+                                        commits -> logs.thenCompose(read -> reading(commits, read, confirmations)))));
     }
 
-    /** Sends no request unless a commit lies beyond its end. */
-    private CompletableFuture<Reading> reading(Commits commits, Result<LogOffsets> unconfirmed) {
-        return reader.confirmed(commits.offsets(), unconfirmed, Search.NONE, retryMillis)
+    /** Sends no request unless a commit lies beyond its end. Groups that have such commits in the same partitions share the confirmation. */
+    private CompletableFuture<Reading> reading(
+            Commits commits,
+            Result<LogOffsets> unconfirmed,
+            Map<Set<TopicPartition>, CompletableFuture<Result<LogOffsets>>> confirmations) {
+        return confirmations
+                .computeIfAbsent(
+                        new HashSet<>(OffsetReader.beyondEnd(commits.offsets(), unconfirmed)),
+                        _ -> reader.confirmed(commits.offsets(), unconfirmed, Search.NONE, retryMillis))
                 .thenCompose(logs -> reader.divergences(commits.offsets(), logs)
                         .thenApply(divergences -> commits.with(logs, divergences.values())));
     }

@@ -63,14 +63,7 @@ class GroupOffsetsTest {
         try (StandInBroker broker = new StandInBroker();
                 BrokerClient client =
                         new BrokerClient(new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()))) {
-            answer(
-                    broker,
-                    FindCoordinatorRequestData.class,
-                    ApiKeys.FIND_COORDINATOR,
-                    asked -> found(asked, broker.port()));
-            answer(broker, OffsetFetchRequestData.class, ApiKeys.OFFSET_FETCH, GroupOffsetsTest::committed);
-            answer(broker, MetadataRequestData.class, ApiKeys.METADATA, asked -> metadata(broker.port()));
-            answer(broker, ListOffsetsRequestData.class, ApiKeys.LIST_OFFSETS, GroupOffsetsTest::ends);
+            serve(broker, 7);
 
             // When
             Map<String, CompletableFuture<Reading>> read =
@@ -102,6 +95,43 @@ class GroupOffsetsTest {
         }
     }
 
+    @Test
+    void groups_withCommitsBeyondTheSameEnd_shareItsConfirmation() throws Exception {
+        // Given
+        Map<String, Wanted> assigned = new HashMap<>();
+        IntStream.range(0, 250).forEach(number -> assigned.put("g" + number, new Wanted(Partitions.none(), Set.of())));
+        try (StandInBroker broker = new StandInBroker();
+                BrokerClient client =
+                        new BrokerClient(new UpstreamConfig(List.of("127.0.0.1:" + broker.port()), "test", Map.of()))) {
+            serve(broker, 11);
+
+            // When
+            Map<String, CompletableFuture<Reading>> read =
+                    GroupOffsets.forSampler(client).readAll(assigned);
+
+            // Then
+            for (CompletableFuture<Reading> each : read.values()) {
+                assertThat(each.get(60, TimeUnit.SECONDS)
+                                .partitions()
+                                .getFirst()
+                                .end())
+                        .hasValue(10);
+            }
+            assertThat(requests).filteredOn(ApiKeys.LIST_OFFSETS::equals).hasSize(6);
+        }
+    }
+
+    private void serve(StandInBroker broker, long committedOffset) {
+        answer(
+                broker,
+                FindCoordinatorRequestData.class,
+                ApiKeys.FIND_COORDINATOR,
+                asked -> found(asked, broker.port()));
+        answer(broker, OffsetFetchRequestData.class, ApiKeys.OFFSET_FETCH, asked -> committed(asked, committedOffset));
+        answer(broker, MetadataRequestData.class, ApiKeys.METADATA, asked -> metadata(broker.port()));
+        answer(broker, ListOffsetsRequestData.class, ApiKeys.LIST_OFFSETS, GroupOffsetsTest::ends);
+    }
+
     private <T extends ApiMessage> void answer(
             StandInBroker broker, Class<T> type, ApiKeys api, Function<T, ApiMessage> answer) {
         broker.answers(api, request -> {
@@ -120,10 +150,10 @@ class GroupOffsetsTest {
                         .toList());
     }
 
-    private static ApiMessage committed(OffsetFetchRequestData asked) {
+    private static ApiMessage committed(OffsetFetchRequestData asked, long offset) {
         List<OffsetFetchResponseTopics> offsets = List.of(new OffsetFetchResponseTopics()
                 .setName("t")
-                .setPartitions(List.of(new OffsetFetchResponsePartitions().setCommittedOffset(7))));
+                .setPartitions(List.of(new OffsetFetchResponsePartitions().setCommittedOffset(offset))));
         return new OffsetFetchResponseData()
                 .setGroups(asked.groups().stream()
                         .map(group -> new OffsetFetchResponseGroup().setGroupId(group.groupId()))
