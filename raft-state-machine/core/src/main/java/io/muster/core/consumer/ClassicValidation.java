@@ -1,5 +1,6 @@
 package io.muster.core.consumer;
 
+import io.muster.core.collection.Partitions;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.FeatureLevel;
@@ -13,7 +14,9 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.classic.MigrationPolicy;
+import io.muster.core.value.topic.TopicInfo;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Validates requests of the classic protocol against a group that exists, in the same order as Kafka. */
@@ -21,13 +24,13 @@ record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Opt
     @Override
     public Optional<Refused> on(ClassicCommand.Join join) {
         if (Downgrade.isUnderWay(draft)) {
-            return join.isNew() ? Optional.empty() : classicMemberRefusal(join);
+            return join.isNew() ? Optional.empty() : classicMemberRefusal(join).or(() -> oldPositionsRefusal(join));
         }
         return groupRefusal()
                 .or(() -> GroupValidation.sizeRefusal(draft, GroupType.CONSUMER, isKnown(join)))
                 .or(() -> protocolRefusal(join))
                 .or(() -> identityRefusal(join))
-                .or(() -> formerMemberRefusal(join));
+                .or(() -> oldPositionsRefusal(join));
     }
 
     @Override
@@ -97,13 +100,31 @@ record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Opt
     }
 
     /**
-     * Stricter than Kafka, which takes a removed member in again. It would go on from its old positions, and commit them over those of
-     * the partitions' later owners. This answer makes it drop its partitions first.
+     * Stricter than Kafka, which takes in a member that has lost partitions without noticing. It would go on from its old positions, and
+     * commit them over those of the partitions' later owners. This answer makes it drop its partitions first.
      */
-    private Optional<Refused> formerMemberRefusal(ClassicCommand.Join join) {
-        return join.isNew() || isKnown(join) || join.subscription().owned().isEmpty()
-                ? Optional.empty()
-                : Optional.of(GroupValidation.unknownMember(draft, join.memberId()));
+    private Optional<Refused> oldPositionsRefusal(ClassicCommand.Join join) {
+        Partitions<String> owned = join.subscription().owned();
+        if (join.isNew() || owned.isEmpty()) {
+            return Optional.empty();
+        }
+        return !isKnown(join) || (join.sender().instanceId() != null && hasLostAny(member(join), owned))
+                ? Optional.of(GroupValidation.unknownMember(draft, join.memberId()))
+                : Optional.empty();
+    }
+
+    /**
+     * A broker keeps a static member through a rebalance that it misses, and may give its partitions away. Names prove nothing while the
+     * member holds a deleted topic, because a new one may have the same name.
+     */
+    private boolean hasLostAny(ConsumerMember member, Partitions<String> owned) {
+        Map<String, TopicInfo> topics = draft.group().topicBasis();
+        return NamedPartitions.topicNames(draft)
+                        .keySet()
+                        .containsAll(member.held().byKey().keySet())
+                && !owned.filter((name, partition) -> topics.containsKey(name)
+                                && !member.holds(topics.get(name).id(), partition))
+                        .isEmpty();
     }
 
     private Optional<Refused> classicMemberRefusal(ClassicCommand command) {
