@@ -121,7 +121,7 @@ public record SingleNode(
                 %s
 
                 One node is not for production: while it is down, so is Kafka for the clients that use it.
-                docs/first-look.md shows how it grows to three. Ctrl-C stops it.
+                docs/start.md shows how it grows to three. Ctrl-C stops it.
                 """.formatted(
                         String.join(",", config.upstream().bootstrapServers()),
                         console.isOn() ? "http://" + console.listenHost() + ":" + console.port() + "/#/groups" : "off",

@@ -122,7 +122,7 @@ public record GroupsAtBrokers(SamplerSetup setup, BrokerOperations gateways, Sam
                         MigrationChecks.of(leader.snapshot(), described, seen, usesGateway),
                         gateways.hasGateway()
                                 ? setup.gatewayObstacle()
-                                : Optional.of("No gateway runs (docs/first-look.md).")))
+                                : Optional.of("No gateway runs (docs/start.md).")))
                 .build());
     }
 
