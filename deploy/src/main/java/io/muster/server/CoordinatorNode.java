@@ -50,6 +50,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -80,6 +81,7 @@ final class CoordinatorNode implements AutoCloseable {
      * @param stop stops the process cleanly, once this node has been removed
      * @param certificates those that the process uses at the moment
      * @param kerberosTrouble why Kerberos clients cannot log in through the process's gateway
+     * @param isRunning whether the process has completed its start, and has not begun to stop
      */
     record Host(
             Set<SkippedEntry> skippedEntries,
@@ -90,7 +92,8 @@ final class CoordinatorNode implements AutoCloseable {
             InstantSource wallClock,
             FatalHandler fatalHandler,
             Supplier<Map<Certificate.Kind, Validity>> certificates,
-            Supplier<Optional<String>> kerberosTrouble) {}
+            Supplier<Optional<String>> kerberosTrouble,
+            BooleanSupplier isRunning) {}
 
     private CoordinatorNode(
             MusterConfig config, ClusterMembership membership, DiskWatch disk, RpcServer server, Host host) {
@@ -117,6 +120,7 @@ final class CoordinatorNode implements AutoCloseable {
                 host.certificates(),
                 () -> NodeFactsResponse.newBuilder()
                         .setKerberosTrouble(host.kerberosTrouble().get().orElse(""))
+                        .setStartingOrStopping(!host.isRunning().getAsBoolean())
                         .setBrokersHaveRacks(host.brokers()
                                 .filter(client -> client.brokers().haveRacks())
                                 .isPresent())

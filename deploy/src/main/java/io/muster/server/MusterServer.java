@@ -207,7 +207,8 @@ public final class MusterServer {
                         this::fatal,
                         this::certificates,
                         () -> config.kerberosObstacle()
-                                .or(() -> gateway.map(GatewayNode::gateway).flatMap(Gateway::failedKerberosLogin))));
+                                .or(() -> gateway.map(GatewayNode::gateway).flatMap(Gateway::failedKerberosLogin)),
+                        () -> running));
         coordinator = Optional.of(node);
         node.addChecks(readiness);
         monitoring.ifPresent(server -> server.addGroups(

@@ -28,6 +28,11 @@ final class ClusterChecks {
                 .forEach(node -> unreachable(node, report, results));
         report.status().getNodesList().forEach(node -> links(node.getNodeId(), report, results));
         slowAnswers(report, results);
+        report.facts().forEach((id, sample) -> {
+            if (sample.facts().getStartingOrStopping()) {
+                results.warning(id + " is starting or stopping", "Stop no other node until it runs again.");
+            }
+        });
         IntStream.range(0, report.status().getShards()).forEach(shard -> leadership(shard, report, results));
         int nodes = report.status().getNodesCount();
         if (nodes < 3) {

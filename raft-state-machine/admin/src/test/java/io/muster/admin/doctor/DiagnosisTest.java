@@ -373,6 +373,13 @@ class DiagnosisTest {
     }
 
     @Test
+    void node_thatAnswersBeforeItsGatewayListens_leavesNoNodeToSpare() {
+        facts.get("b").setStartingOrStopping(true);
+
+        assertThat(remarks()).containsExactly("WARNING quorum: b is starting or stopping");
+    }
+
+    @Test
     void clientsTroubles_neverMakeTheClusterUnhealthy() {
         facts.get("a")
                 .addCertificates(certificate(Certificate.Kind.KIND_CLIENT, -1))
