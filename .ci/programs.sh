@@ -59,7 +59,7 @@ install_programs() (
   [ "$(git rev-parse --is-shallow-repository)" = false ] || git fetch -q --unshallow
 )
 
-# Only the soak's part `rest` needs a key distribution center.
+# Only the soak's part `clients` needs a key distribution center.
 install_kerberos() {
   command -v krb5kdc >/dev/null || micromamba create -q -y -p "$tools/kerberos" -c conda-forge krb5
 }
