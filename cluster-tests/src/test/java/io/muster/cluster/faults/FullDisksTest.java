@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -47,6 +48,9 @@ class FullDisksTest {
 
     /** A disk can fill between two looks at it. Without watermarks the nodes meet that case every time. */
     private static final String NO_WATERMARKS = "disk: {warnBelowMegabytes: 0}";
+
+    /** Ratis only logs this failure, with its stack. */
+    private static final String FAILED_VOTE = "ServerState.persistMetadata";
 
     private final List<SmallDisk> disks = new ArrayList<>();
 
@@ -106,14 +110,27 @@ class FullDisksTest {
         return struck;
     }
 
-    /** Nodes notice it once the room is used up that their logs have in advance. */
+    /**
+     * Nodes notice it once the room is used up that their logs have in advance. If the leader is first, the other one cannot store its
+     * vote, so nobody writes to its log again. It is killed in that state, and must notice at its start.
+     */
     private void fill(MusterCluster muster, List<Integer> struck, CountedConfig config) {
         Awaitility.await("a config is taken").atMost(LIMIT).until(config::raise);
+        List<Integer> saidBefore =
+                muster.nodes().stream().map(node -> node.said().length()).toList();
+        Predicate<Integer> runs = node -> muster.nodes().get(node).isCoordinating();
+        Predicate<Integer> cannotVote =
+                node -> muster.nodes().get(node).said().indexOf(FAILED_VOTE, saidBefore.get(node)) >= 0;
         struck.forEach(node -> disks.get(node).fill());
         Awaitility.await("the coordinators stop").atMost(LIMIT).until(() -> {
             var _ = config.raise();
             muster.nodes().forEach(FullDisksTest::writeMuch);
-            return struck.stream().noneMatch(node -> muster.nodes().get(node).isCoordinating());
+            return !struck.stream().allMatch(runs)
+                    && struck.stream().filter(runs).allMatch(cannotVote);
+        });
+        struck.stream().filter(runs).forEach(node -> {
+            LOG.warn("{} cannot store its vote", muster.nodes().get(node).id());
+            startTooSoon(muster, node);
         });
         struck.forEach(node -> assertStopped(muster.nodes().get(node)));
     }
