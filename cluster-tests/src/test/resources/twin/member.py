@@ -42,13 +42,19 @@ def commit():
             note_error(e.args[0])
 
 
+def on_commit(error, _):
+    # Of the errors of automatic commits, only this one makes Muster warn, and the test must know whether that is true.
+    if error and error.code() == KafkaError.UNKNOWN_MEMBER_ID and settings.get("enable.auto.commit") != "false":
+        note_error(error)
+
+
 def on_revoke(_, partitions):
     commit()
     note_each("REVOKED")(_, partitions)
 
 
 threading.Thread(target=read_input, daemon=True).start()
-consumer = Consumer(settings)
+consumer = Consumer(settings | {"on_commit": on_commit})
 commit_due = 0
 while topics := subscriptions.get():
     try:

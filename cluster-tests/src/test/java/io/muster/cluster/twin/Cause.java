@@ -100,6 +100,17 @@ enum Cause implements Excuse {
                     && harm.mayBeInARebalance();
         }
     },
+    /** A classic librdkafka consumer that closes right after it has changed its subscription leaves first, and commits afterwards. */
+    CLOSED_AFTER_SUBSCRIBING {
+        @Override
+        public boolean explains(Suspect harm) {
+            long millis = Suspect.SOON_MILLIS / 5;
+            return harm.client() == ClientKind.LIBRDKAFKA_EAGER
+                    && harm.isError("UNKNOWN_MEMBER_ID:.*")
+                    && harm.follows(millis, Kind.STOPPED)
+                    && harm.follows(millis, Kind.SUBSCRIBED, Kind.UNSUBSCRIBED);
+        }
+    },
     /** A cooperative Java consumer commits before it rejoins, reads on until the answer, and then gives up partitions without a commit. */
     READ_WHILE_REJOINING {
         @Override

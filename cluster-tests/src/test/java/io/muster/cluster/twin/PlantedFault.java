@@ -121,6 +121,12 @@ record PlantedFault(String name, Harm.Type type, Predicate<ClientKind> clients, 
                     when(Kind.COMMITTED, error("NOT_COORDINATOR: no")),
                     Cause.NEW_COORDINATOR,
                     Difference.NODE_RESTART),
+            new PlantedFault(
+                    "the commit in a close is refused",
+                    Harm.Type.ERROR,
+                    ClientKind.LIBRDKAFKA_EAGER::equals,
+                    when(Kind.STOPPED, error("UNKNOWN_MEMBER_ID: Broker: Unknown member")),
+                    Cause.CLOSED_AFTER_SUBSCRIBING),
             REFUSED_RESET,
             new PlantedFault(
                     "a static member's join is refused",

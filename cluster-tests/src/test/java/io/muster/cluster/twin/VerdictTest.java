@@ -90,6 +90,19 @@ class VerdictTest {
         assertThat(unexplained(client, "", read + facts)).hasSize(left);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | LIBRDKAFKA_EAGER | 9 - SUBSCRIBED u 0; 9 a STOPPED - 0
+            1 | LIBRDKAFKA_AUTO  | 9 - SUBSCRIBED u 0; 9 a STOPPED - 0
+            1 | LIBRDKAFKA_EAGER | 5 - SUBSCRIBED u 0; 9 a STOPPED - 0
+            1 | LIBRDKAFKA_EAGER | 9 - SUBSCRIBED u 0
+            """)
+    void refusedCommit_isExcused_onlyIfClassicLibrdkafkaClosesRightAfterSubscribing(
+            int left, ClientKind client, String facts) {
+        assertThat(unexplained(client, "", facts + "; 9 a ERROR - 0 UNKNOWN_MEMBER_ID: Broker: Unknown member"))
+                .hasSize(left);
+    }
+
     @Test
     void repeatedResultOfStreams_hasNoExcuse() {
         assertThat(unexplained(ClientKind.STREAMS, "", "4 a VANISHED - 0; " + REPEAT))
