@@ -138,6 +138,24 @@ final class DefaultApplications implements AutoCloseable {
         }
     }
 
+    /**
+     * Without a coordinator, Streams can let two commits in a row time out, and then fail to notice the second. That ends it, also without
+     * Muster. No other error may.
+     */
+    void restartStreamsIfItsCommitTimedOut() {
+        int count = sent.size();
+        await("Streams commits or ends")
+                .atMost(LIMIT)
+                .until(() -> !counter.failures().isEmpty() || committed(STREAMS) > count);
+        if (!counter.failures().isEmpty()) {
+            assertThat(counter.failures())
+                    .singleElement()
+                    .asString()
+                    .contains("`send` because the previous call to `commitTransaction` timed out");
+            restart(STREAMS);
+        }
+    }
+
     /** No transaction is open during the step. */
     void restartStreamsAround(Runnable step) {
         counter.close();

@@ -209,6 +209,9 @@ abstract class DirectRecordsContract {
         muster.nodes().forEach(MusterNode::kill);
         readFor(time);
         muster.launchAll();
+        if (time.toMinutes() >= 2) { // twice max.block.ms
+            applications.restartStreamsIfItsCommitTimedOut();
+        }
         applications.awaitCommitted(time + " without a node");
 
         assertUndisturbed(List.of(JAVA, LIBRDKAFKA));
