@@ -43,7 +43,7 @@ def commit():
 
 
 def on_commit(error, _):
-    # Of the errors of automatic commits, only this one makes Muster warn, and the test must know whether that is true.
+    # Muster warns of this refusal of an automatic commit, and the test must know whether that is true.
     if error and error.code() == KafkaError.UNKNOWN_MEMBER_ID and settings.get("enable.auto.commit") != "false":
         note_error(error)
 
