@@ -42,6 +42,8 @@ steps:
   api: OffsetFetch
   v: 9
   body: {groups: [{groupId: '${g.a}', topics: [{name: '${t.foo}', partitionIndexes: [0]}], memberId: null, memberEpoch: -1}], requireStable: false}
+  # A broker drops a topic from its metadata first, then removes the logs, and only then the committed offsets.
+  repeatUntil: {/groups/0/topics/0/partitions/0/committedOffset: -1}
 - id: hb
   api: ConsumerGroupHeartbeat
   v: 1
