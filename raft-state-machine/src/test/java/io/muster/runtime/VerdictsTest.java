@@ -24,9 +24,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Plays each situation of the table with both protocols behind Muster, and at the brokers. The table's head explains its steps. */
+@Tag("full")
+@Tag("virtual")
 final class VerdictsTest {
     private static final Path TABLE = Path.of("src", "test", "resources", "verdicts.txt");
     private static final String QUIET = "ok|too early|cannot tell";
