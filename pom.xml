@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.muster</groupId>
   <artifactId>muster</artifactId>
-  <version>0.6.1-SNAPSHOT</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Muster</name>
   <description>A replicated group coordinator for Apache Kafka</description>
@@ -27,7 +27,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The time of every entry in every archive, so that builds are reproducible. deploy/release.sh sets it. -->
-    <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The tiers of the tests, as JUnit tag expressions (CONTRIBUTING.md). Tests without a tag run in every build. -->
     <tests.included/>
