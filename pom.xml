@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.muster</groupId>
   <artifactId>muster</artifactId>
-  <version>0.7.0</version>
+  <version>0.7.1-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Muster</name>
   <description>A replicated group coordinator for Apache Kafka</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.muster</groupId>
     <artifactId>muster</artifactId>
-    <version>0.7.0</version>
+    <version>0.7.1-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <!-- The link between a gateway and a node, with what both of its ends know. It has neither Ratis nor RocksDB on its class path. -->
