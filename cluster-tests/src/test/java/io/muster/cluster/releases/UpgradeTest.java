@@ -77,7 +77,7 @@ class UpgradeTest {
 
     /** The first is the oldest release that runs beside this build. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"0.2, d3dc0ef7", "0.4.0, 791fb11a", "0.5.0, 49b7a4cd"})
+    @CsvSource({"0.2, d3dc0ef7", "0.4.0, 791fb11a", "0.5.0, 49b7a4cd", "0.6.0, e6af3184"})
     @Tag("soak")
     void rollingUpgrade_fromALowerLevel_costsNoRebalance_andTheRaisedLevelRefusesADowngrade(
             String release, String commit, @TempDir Path stateDir) throws Exception {
