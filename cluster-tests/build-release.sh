@@ -3,7 +3,7 @@
 # its distribution. The REF `last` is the newest release before HEAD.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-last_without_tag=e6af3184
+last_without_tag=254bfd8e
 
 ref=$1
 shift

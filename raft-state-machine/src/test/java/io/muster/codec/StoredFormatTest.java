@@ -38,7 +38,7 @@ final class StoredFormatTest {
     /** What the last release writes. A release with a new format or level raises these, and nothing lowers them. */
     private static final int RELEASED_FORMAT = 2;
 
-    private static final int RELEASED_LEVEL = 11;
+    private static final int RELEASED_LEVEL = 12;
 
     private static final Path FILES = Path.of("src", "test", "resources", "golden", "stored-format");
     private static final String NEW_LEVEL =
