@@ -160,6 +160,9 @@ public final class FeatureLevel {
     /** The level from which a pool can store that its members may be reading at the brokers. */
     public static final int POOLS_AWAY = 13;
 
+    /** The level of 0.7.0, the oldest release that can run beside this one. No decision is made below it (ADR 2). */
+    public static final int FLOOR = 12;
+
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 13;
 
