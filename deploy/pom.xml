@@ -97,20 +97,6 @@
               </arguments>
             </configuration>
           </execution>
-          <execution>
-            <id>standalone-proto</id>
-            <phase>prepare-package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>sed</executable>
-              <arguments>
-                <argument>-f</argument>
-                <argument>${basedir}/src/build/standalone-proto.sed</argument>
-                <argument>${basedir}/../raft-state-machine/src/main/proto/admin.proto</argument>
-              </arguments>
-              <outputFile>${project.build.directory}/api/admin.proto</outputFile>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -75,15 +75,14 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- For the distribution's client directory: the classes of admin.proto, and of the files that it imports. -->
+          <!-- For the distribution's client directory: the classes of admin.proto. -->
           <execution>
             <id>admin-client</id>
             <goals><goal>jar</goal></goals>
             <configuration>
               <classifier>admin-client</classifier>
               <includes>
-                <include>io/muster/rpc/proto/*</include>
-                <include>io/muster/codec/proto/Values*</include>
+                <include>io/muster/rpc/proto/Admin*</include>
               </includes>
               <archive>
                 <addMavenDescriptor>false</addMavenDescriptor>

@@ -47,7 +47,7 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>target/api</directory>
+      <directory>../raft-state-machine/src/main/proto</directory>
       <outputDirectory>api</outputDirectory>
       <includes>
         <include>admin.proto</include>

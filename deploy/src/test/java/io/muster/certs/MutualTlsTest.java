@@ -118,7 +118,6 @@ class MutualTlsTest {
                             "NodeFacts",
                             "ListGroups",
                             "DescribeGroup",
-                            "InspectGroup",
                             "GroupLag",
                             "ExplainGroup",
                             "ListRefusals",

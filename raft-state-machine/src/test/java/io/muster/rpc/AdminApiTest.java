@@ -19,11 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds admin.proto to every release and to the table of calls in the docs. */
+/** Holds admin.proto to 0.7.0 and every later release, and to the table of calls in the docs. */
 class AdminApiTest {
     private static final Path PROTO = Path.of("src/main/proto/admin.proto");
     private static final Path RELEASES = Path.of("src/test/resources/admin-api");
-    private static final Path STANDALONE_SCRIPT = Path.of("../deploy/src/build/standalone-proto.sed");
     private static final Path PAGE = Path.of("../docs/admin-api.md");
     private static final String MARK =
             "<!-- AdminApiTest writes the rest of this page from admin.proto, with -Dgolden.update=true. Do not edit it. -->\n";
@@ -31,40 +30,37 @@ class AdminApiTest {
     /** deploy/release.sh copies it into {@link #RELEASES}. */
     private static final Path NEXT_RELEASE = Path.of("target/admin-api.binpb");
 
-    /** Where the two first releases contradict each other, as patterns of promises. None affects the wire. */
-    private static final Map<String, List<String>> SUPERSEDED = Map.of(
-            // d3dc0ef7 gave these two results other types, and a Java method has one result.
-            "be7ded4.binpb",
+    /** What the changelog lists as removed, as patterns of a release's promises. */
+    private static final Map<String, List<String>> REMOVED = Map.of(
+            "0.7.0.binpb",
             List.of(
-                    "rpc AdminService.GroupHistory returns .muster.coordinator.v1.GroupHistory",
-                    "(message|field) Wire.GroupHistory[ .].*",
-                    "field AdminWire.ListGroupsResponse.groups = .*",
-                    "(message|field|value) Wire.Group(Listing|Type)[ .].*"),
-            // These numbers have be7ded4's fields, which d3dc0ef7 reads and writes too.
-            "d3dc0ef7.binpb",
-            List.of(
-                    "reserved AdminWire.(Group|ListGroups|RaiseFeatureLevel|RemoveMember|TransferLeadership)Request \\d"));
+                    "rpc AdminService.InspectGroup .*",
+                    "(message|field) AdminWire.InspectGroupRequest[ .].*",
+                    // Only the answer of InspectGroup used this class.
+                    ".*\\bWire\\b.*"));
 
     @TempDir
     Path scratch;
 
     static List<String> releases() {
         List<String> files = List.of(RELEASES.toFile().list());
-        assertThat(files).containsAll(SUPERSEDED.keySet());
+        assertThat(files).containsAll(REMOVED.keySet());
         return files;
     }
 
     @ParameterizedTest
     @MethodSource("releases")
     void api_keepsThePromisesOfEachRelease(String release) throws Exception {
-        Files.write(
-                NEXT_RELEASE, ApiPromises.withImports(AdminWire.getDescriptor()).toByteArray());
+        FileDescriptorSet next = FileDescriptorSet.newBuilder()
+                .addFile(AdminWire.getDescriptor().toProto())
+                .build();
+        Files.write(NEXT_RELEASE, next.toByteArray());
 
         Set<String> broken = ApiPromises.broken(read(RELEASES.resolve(release)), AdminWire.getDescriptor());
 
-        for (String superseded : SUPERSEDED.getOrDefault(release, List.of())) {
-            assertThat(broken.removeIf(promise -> promise.matches(superseded)))
-                    .as("the exception is still needed: %s", superseded)
+        for (String removed : REMOVED.getOrDefault(release, List.of())) {
+            assertThat(broken.removeIf(promise -> promise.matches(removed)))
+                    .as("the exception is still needed: %s", removed)
                     .isTrue();
         }
         assertThat(broken)
@@ -73,13 +69,10 @@ class AdminApiTest {
     }
 
     @Test
-    void copyInTheDistribution_needsNoOtherFile_andLacksOnlyTheDeprecatedCall() throws Exception {
-        FileDescriptor standalone = compile(run("sed", "-f", STANDALONE_SCRIPT.toString(), PROTO.toString()));
-
-        assertThat(standalone.getDependencies()).isEmpty();
-        assertThat(ApiPromises.broken(AdminWire.getDescriptor(), standalone))
-                .isNotEmpty()
-                .allMatch(promise -> promise.matches(".*(AdminService.InspectGroup|\\bWire\\b).*"));
+    void proto_needsNoOtherFile() {
+        assertThat(AdminWire.getDescriptor().getDependencies())
+                .as("the distribution has only admin.proto")
+                .isEmpty();
     }
 
     @Test
@@ -106,7 +99,7 @@ class AdminApiTest {
                 "bool digests = 1;          | reserved 1;                  | ClusterStatusRequest.digests",
                 "optional int32 shard = 1;  | int32 shard = 1;             | TakeSnapshotRequest.shard",
                 "STATE_HELD = 2;            | STATE_HELD = 999;            | GroupDetails.Claim.State.STATE_HELD",
-                "v1.Inspection)             | v1.InspectedGroup)           | Wire.Inspection.claim",
+                "returns (GroupDetails)     | returns (GroupResponse)      | AdminService.DescribeGroup",
                 "rpc DeleteGroup(           | rpc DropGroup(               | AdminService.DeleteGroup",
                 "stream WatchGroupResponse  | WatchGroupResponse           | AdminService.WatchGroup"
             })
@@ -144,20 +137,17 @@ class AdminApiTest {
             run(
                     found.iterator().next().toString(),
                     "-I" + scratch,
-                    "-I" + PROTO.getParent(),
                     "--include_source_info",
-                    "--include_imports",
                     "-o" + set,
                     proto.toString());
         }
         return read(set);
     }
 
-    private static String run(String... command) throws IOException, InterruptedException {
+    private static void run(String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
-        return output;
     }
 
     private static FileDescriptor read(Path set) throws Exception {

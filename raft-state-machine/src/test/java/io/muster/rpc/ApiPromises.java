@@ -13,8 +13,6 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,14 +49,6 @@ final class ApiPromises {
         return files.get(set.getFile(set.getFileCount() - 1).getName());
     }
 
-    /** The inverse of {@link #link}. */
-    static FileDescriptorSet withImports(FileDescriptor file) {
-        Set<FileDescriptorProto> files = new LinkedHashSet<>();
-        file.getDependencies().forEach(each -> files.addAll(withImports(each).getFileList()));
-        files.add(file.toProto());
-        return FileDescriptorSet.newBuilder().addAllFile(files).build();
-    }
-
     private void addMethod(MethodDescriptor method) {
         String name = method.getService().getName() + "." + method.getName();
         MethodDescriptorProto proto = method.toProto();
@@ -69,26 +59,6 @@ final class ApiPromises {
         }
         addMessage(method.getInputType());
         addMessage(method.getOutputType());
-        addWireForm(name + " request", method.getInputType(), new HashSet<>());
-        addWireForm(name + " response", method.getOutputType(), new HashSet<>());
-    }
-
-    /** Has no names of types, so it holds even where a type was replaced. */
-    private void addWireForm(String path, Descriptor message, Set<Descriptor> enclosing) {
-        if (!enclosing.add(message)) {
-            return;
-        }
-        for (FieldDescriptor field : message.getFields()) {
-            String at = path + "/" + field.getName() + "=" + field.getNumber();
-            add("wire %s is %s %s", at, field.toProto().getLabel(), field.getType());
-            if (field.getType() == FieldDescriptor.Type.MESSAGE) {
-                addWireForm(at, field.getMessageType(), new HashSet<>(enclosing));
-            } else if (field.getType() == FieldDescriptor.Type.ENUM) {
-                field.getEnumType()
-                        .getValues()
-                        .forEach(value -> add("wire %s has %s = %d", at, value.getName(), value.getNumber()));
-            }
-        }
     }
 
     private void addMessage(Descriptor message) {

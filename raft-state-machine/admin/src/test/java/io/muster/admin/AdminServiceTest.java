@@ -19,7 +19,6 @@ import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.ListGroupsRequest;
-import io.muster.rpc.proto.Wire;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.runtime.log.TenantLimit;
 import io.muster.runtime.query.TenantUsage;
@@ -191,22 +190,13 @@ class AdminServiceTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void inspectGroup_isAnsweredByTheLeader_andPassedOnOnlyOnce() {
+    void describeGroup_isAnsweredByTheLeader_andPassedOnOnlyOnce() {
         b.change("g", 7);
-        AdminWire.InspectGroupRequest.Builder request =
-                AdminWire.InspectGroupRequest.newBuilder().setGroupId("g");
 
-        Wire.Inspection group = a.stub().inspectGroup(request.build());
-
-        assertThat(group.getConsumer().getGroupEpoch()).isEqualTo(7);
-        assertThat(group.getClaim()).isEqualTo("none");
-        assertThatThrownBy(
-                        () -> a.stub().inspectGroup(request.setForwarded(true).build()))
+        assertThat(a.stub().describeGroup(GROUP).getGroupEpoch()).isEqualTo(7);
+        assertThatThrownBy(() -> a.stub()
+                        .describeGroup(GROUP.toBuilder().setForwarded(true).build()))
                 .hasMessageContaining("has no leader");
-        assertThatThrownBy(
-                        () -> b.stub().inspectGroup(request.setGroupId("other").build()))
-                .hasMessageContaining("NOT_FOUND");
     }
 
     private static void assertInvalid(String field, Throwable refusal) {

@@ -32,7 +32,6 @@ enum LimitedAccess {
         return switch (String.valueOf(MethodDescriptor.extractBareMethodName(fullMethodName))) {
             case "ListGroups" -> FILTERED;
             case "DescribeGroup",
-                    "InspectGroup",
                     "WatchGroup",
                     "DescribeGroupConfigs",
                     "AlterGroupConfigs",

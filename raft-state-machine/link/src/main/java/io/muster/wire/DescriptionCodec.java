@@ -5,15 +5,14 @@ import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupDescription.DescribedConsumerMember;
 import io.muster.core.message.GroupDescription.DescribedStreamsMember;
-import io.muster.core.message.GroupInspection;
 import io.muster.rpc.proto.Wire;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Translates descriptions and inspections of groups. */
-public final class DescriptionCodec {
+/** Translates descriptions of groups. */
+final class DescriptionCodec {
     private DescriptionCodec() {}
 
     static Wire.DescribedConsumerGroup encode(GroupDescription.Consumer description) {
@@ -155,18 +154,5 @@ public final class DescriptionCodec {
                         ValueCodec.decodeOffsets(message.getTaskEndOffsetsList())),
                 ValueCodec.decode(message.getAssignment()),
                 ValueCodec.decode(message.getTargetAssignment()));
-    }
-
-    /** The first step of the answer to the admin call InspectGroup. */
-    public static Wire.InspectedGroup encode(GroupInspection inspection) {
-        Wire.InspectedGroup.Builder message =
-                Wire.InspectedGroup.newBuilder().setClaim(inspection.claim()).addAllWaiting(inspection.waitingTexts());
-        inspection
-                .description()
-                .match(
-                        consumer -> message.setConsumer(encode(consumer)),
-                        streams -> message.setStreams(encode(streams)));
-        inspection.history().forEach(entry -> message.addHistory(ValueCodec.encode(entry)));
-        return message.build();
     }
 }

@@ -11,7 +11,6 @@ import io.muster.core.group.MemberSelection;
 import io.muster.core.message.Command;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupCommand.MemberKey;
-import io.muster.core.message.GroupInspection;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.member.MemberNames;
@@ -24,7 +23,6 @@ import io.muster.rpc.proto.AdminWire.GroupHistoryResponse;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.GroupResponse;
 import io.muster.rpc.proto.AdminWire.StartOffset;
-import io.muster.rpc.proto.Wire;
 import io.muster.wire.AdminGroupCodec;
 import java.util.List;
 import java.util.Optional;
@@ -35,13 +33,12 @@ import java.util.function.Function;
 /**
  * Answers the admin calls that read or change one group.
  *
- * @param encoder takes the encoding of groups off the shards' threads
+ * @param encoder takes the search for members off the shards' threads
  */
 public record GroupCalls(
         String nodeId, LocalGroups groups, LeaderCalls leaders, StartOffsets startOffsets, Executor encoder) {
     public void addTo(MethodTable methods) {
-        methods.addForGroup(AdminServiceGrpc.getInspectGroupMethod(), this::inspect)
-                .addForGroup(AdminServiceGrpc.getGroupHistoryMethod(), this::history)
+        methods.addForGroup(AdminServiceGrpc.getGroupHistoryMethod(), this::history)
                 .addForGroup(AdminServiceGrpc.getDeleteGroupMethod(), change(GroupCommand.Delete::new))
                 .addForGroup(AdminServiceGrpc.getReleaseGroupMethod(), change(GroupCommand.Release::new))
                 .addForGroup(AdminServiceGrpc.getResetTopologyMethod(), change(OperatorCommand.ResetTopology::new))
@@ -64,11 +61,6 @@ public record GroupCalls(
     /** See {@link LocalGroups#watch}. */
     public Runnable watch(String groupId, Runnable changed) {
         return groups.watch(groupId, changed);
-    }
-
-    private CompletableFuture<Wire.Inspection> inspect(AdminWire.InspectGroupRequest request) {
-        return groups.observe(request.getGroupId())
-                .thenApplyAsync(seen -> InspectionCodec.encode((GroupInspection) seen.inspection()), encoder);
     }
 
     private CompletableFuture<GroupHistoryResponse> history(GroupRequest request) {
