@@ -2,6 +2,7 @@ package io.muster.core.consumer;
 
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.Eligibility;
 import io.muster.core.group.LoadPlans;
 import io.muster.core.load.Layout;
 import io.muster.core.load.WeightedPlacement;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 final class ConsumerLayout implements Layout.Fit {
     private final Group group;
     private final PartitionAssignor assignor;
+    private final Eligibility eligibility;
     private final String conflict;
     private final List<ConsumerMember> members;
     private final List<PartitionAssignor.Member> inputs;
@@ -47,6 +49,7 @@ final class ConsumerLayout implements Layout.Fit {
         memberSides = eligible.keySet().stream().mapToInt(sides::sideOf).toArray();
         this.group = group;
         this.assignor = assignor;
+        eligibility = sides.eligibility();
         conflict = conflict(group, assignor, eligible);
         members = eligible.keySet().stream()
                 .map(ConsumerGroup.of(group).members()::get)
@@ -94,10 +97,7 @@ final class ConsumerLayout implements Layout.Fit {
 
     /** For the planner. */
     Layout layout() {
-        Set<String> draining = group.constraints().draining();
-        return layout(
-                member -> !member.hasLeftTemporarily() && !draining.contains(member.id()),
-                conflict.isEmpty() ? LoadPlans.obstacle(group, assignor) : conflict);
+        return layout(eligibility::takesMoves, conflict.isEmpty() ? LoadPlans.obstacle(group, assignor) : conflict);
     }
 
     private Layout layout(Predicate<ConsumerMember> takesNew, String obstacle) {

@@ -6,11 +6,12 @@ import io.muster.core.assignor.partition.PartitionAssignor.Subscription;
 import io.muster.core.assignor.partition.PartitionAssignor.Topic;
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PartitionsBuilder;
+import io.muster.core.group.Eligibility;
+import io.muster.core.group.Eligibility.Candidates;
 import io.muster.core.pool.Sides;
 import io.muster.core.state.Group;
 import io.muster.core.value.topic.PartitionRacks;
 import io.muster.core.value.topic.TopicInfo;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,44 +25,42 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Applies a consumer group's pools and drains to the assignor's input. The assignor runs once for each side, and sees that side's partitions
+ * Applies {@link Eligibility} to the assignor's input. The assignor runs once for each side, and sees that side's partitions
  * as whole, smaller topics.
  */
 final class ConsumerSides {
     private final Group group;
+    private final Eligibility eligibility;
     private final Sides sides;
 
     /** The members of each side that the assignor may see. */
-    private final List<SortedMap<String, Member>> members = new ArrayList<>();
+    private final List<SortedMap<String, Member>> members;
 
     /** By topic id, the side that reads each partition. Empty without pools. */
     private final Map<UUID, int[]> readers = new HashMap<>();
 
     ConsumerSides(Group group, SortedMap<String, Member> all) {
         this.group = group;
-        sides = new Sides(group);
-        SortedSet<String> draining = group.constraints().draining();
+        eligibility = new Eligibility(group);
+        sides = eligibility.sides();
+        List<Candidates<Member>> candidates = eligibility.bySide(all);
+        members = candidates.stream().map(ConsumerSides::withLastResorts).toList();
         if (group.pools().isEmpty()) {
-            members.add(DrainingSubscriptions.apply(all, draining));
             return;
         }
-        IntStream.rangeClosed(0, sides.rest()).forEach(side -> members.add(new TreeMap<>()));
-        all.forEach((id, member) -> members.get(sides.of(id)).put(id, member));
-        List<Set<UUID>> staying = members.stream()
-                .map(some -> topicsOf(some, id -> !draining.contains(id)))
-                .toList();
-        List<Set<UUID>> any =
-                members.stream().map(some -> topicsOf(some, id -> true)).toList();
+        List<Set<UUID>> ofStaying =
+                candidates.stream().map(some -> topicsOf(some.staying())).toList();
+        List<Set<UUID>> ofDrained =
+                candidates.stream().map(some -> topicsOf(some.drained())).toList();
         for (TopicInfo topic : group.topicBasis().values()) {
-            int[] byHome = sides.readers(
-                    side -> staying.get(side).contains(topic.id()),
-                    side -> any.get(side).contains(topic.id()));
+            int[] byHome = eligibility.readers(
+                    side -> ofStaying.get(side).contains(topic.id()),
+                    side -> ofDrained.get(side).contains(topic.id()));
             List<String> name = List.of(topic.name());
             readers.put(
                     topic.id(),
@@ -69,18 +68,47 @@ final class ConsumerSides {
                             .map(number -> byHome[sides.homeOf(name, number)])
                             .toArray());
         }
-        members.replaceAll(some -> DrainingSubscriptions.apply(some, draining));
     }
 
-    private static Set<UUID> topicsOf(Map<String, Member> members, Predicate<String> counts) {
-        Set<Subscription> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        Set<UUID> topics = new HashSet<>();
-        members.forEach((id, member) -> {
-            if (counts.test(id) && seen.add(member.subscription())) {
-                topics.addAll(member.subscription().topics());
+    /**
+     * The staying members, and the drained ones with the topics that no staying one subscribes to. Such a topic stays with the drained
+     * members that have partitions of it, and goes to any of its subscribers if there are none.
+     */
+    private static SortedMap<String, Member> withLastResorts(Candidates<Member> candidates) {
+        if (candidates.drained().isEmpty()) {
+            return candidates.staying();
+        }
+        Set<UUID> covered = topicsOf(candidates.staying());
+        Set<UUID> held = candidates.drained().values().stream()
+                .flatMap(member -> member.before().byKey().keySet().stream()
+                        .filter(member.subscription().topics()::contains))
+                .collect(Collectors.toSet());
+        SortedMap<String, Member> all = new TreeMap<>(candidates.staying());
+        candidates.drained().forEach((id, member) -> {
+            SortedSet<UUID> topics = new TreeSet<>(member.subscription().topics());
+            topics.removeIf(topic -> covered.contains(topic)
+                    || (held.contains(topic) && !member.before().byKey().containsKey(topic)));
+            if (!topics.isEmpty()) {
+                Partitions<UUID> before = member.before().filter((topic, _) -> topics.contains(topic));
+                all.put(id, new Member(new Subscription(topics), before, member.instanceId(), member.rackId()));
             }
         });
+        return all;
+    }
+
+    private static Set<UUID> topicsOf(Map<String, Member> members) {
+        Set<Subscription> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<UUID> topics = new HashSet<>();
+        for (Member member : members.values()) {
+            if (seen.add(member.subscription())) {
+                topics.addAll(member.subscription().topics());
+            }
+        }
         return topics;
+    }
+
+    Eligibility eligibility() {
+        return eligibility;
     }
 
     int sideOf(String memberId) {

@@ -3,6 +3,7 @@ package io.muster.core.consumer;
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.assignor.partition.PartitionAssignors;
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.Eligibility;
 import io.muster.core.group.FrozenTarget;
 import io.muster.core.group.LargeTargets;
 import io.muster.core.group.LoadPlans;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -57,15 +57,14 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
         if (!group.freeze().isFrozen()) {
             return Optional.empty();
         }
-        ConsumerMembers members = ConsumerGroup.of(group).members();
         NamedPartitions names = NamedPartitions.of(group);
         ConsumerParking parking = new ConsumerParking(group);
-        Set<String> quarantined = group.constraints().quarantined();
-        List<FrozenTarget.Holder> holders = members.all().stream()
+        Eligibility eligibility = new Eligibility(group);
+        List<FrozenTarget.Holder> holders = ConsumerGroup.of(group).members().all().stream()
                 .map(member -> new FrozenTarget.Holder(
                         member.origin(),
                         names.named(parking.whole(member)),
-                        topic -> !quarantined.contains(member.id()) && members.subscribesTo(member.profile(), topic)))
+                        topic -> eligibility.mayRead(member, topic)))
                 .toList();
         Map<String, Integer> counts = new HashMap<>();
         group.topicBasis().forEach((name, topic) -> counts.put(name, topic.partitions()));
@@ -113,17 +112,11 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
     }
 
     private ConsumerSides sides() {
-        SortedMap<String, PartitionAssignor.Member> members = assignable(group, ConsumerGroup.of(group));
-        group.constraints().quarantined().forEach(members::remove);
-        return new ConsumerSides(group, members);
-    }
-
-    private static SortedMap<String, PartitionAssignor.Member> assignable(Group group, ConsumerGroup consumers) {
         Map<PartitionAssignor.Subscription, PartitionAssignor.Subscription> shared = new HashMap<>();
         Map<Request, PartitionAssignor.Subscription> byRequest = new HashMap<>();
         TreeMap<String, PartitionAssignor.Member> members = new TreeMap<>();
         ConsumerParking parking = new ConsumerParking(group);
-        for (ConsumerMember member : consumers.members().all()) {
+        for (ConsumerMember member : ConsumerGroup.of(group).members().all()) {
             MemberSet profile = member.profile();
             PartitionAssignor.Subscription subscription = byRequest.computeIfAbsent(
                     new Request(profile.subscribedTopicNames(), profile.subscribedTopicRegex()),
@@ -136,7 +129,7 @@ record ConsumerTargetComputation(Group group, PartitionAssignor assignor, LoadPl
                     new PartitionAssignor.Member(
                             subscription, parking.whole(member), profile.instanceId(), profile.rackId()));
         }
-        return members;
+        return new ConsumerSides(group, members);
     }
 
     /** The work for each member at most: the number of partitions to assign, or of topics to look up. */

@@ -7,15 +7,12 @@ import io.muster.core.state.GroupMember;
 import io.muster.core.value.steering.Pool;
 import io.muster.core.value.steering.PoolMembers;
 import io.muster.core.value.steering.Pools;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Says on which side a member or a partition is. Each pool is a side, numbered by its place, and the last side has the rest.
@@ -86,29 +83,14 @@ public final class Sides {
         return rest();
     }
 
-    /**
-     * The side that reads another's share, by that side. It is the side itself if it can, or else the rest, or else the largest pool that is
-     * not strict. Drained members are the last resort.
-     *
-     * @param staying tests whether a side has a member that can read it and is not drained
-     * @param any the same, with the drained members
-     */
-    public int[] readers(IntPredicate staying, IntPredicate any) {
-        List<Integer> substitutes = IntStream.rangeClosed(0, rest())
+    /** The sides that may read another's share if it cannot: first the rest, then the pools that are not strict, largest first. */
+    public List<Integer> substitutes() {
+        return IntStream.rangeClosed(0, rest())
                 .filter(side -> side == rest() || !pool(side).strict())
                 .boxed()
                 .sorted(Comparator.comparingInt(side ->
                         side == rest() ? Integer.MIN_VALUE : -shares.get(side).size()))
                 .toList();
-        int[] readers = new int[rest() + 1];
-        Arrays.setAll(
-                readers,
-                home -> Stream.of(staying, any)
-                        .flatMap(canRead -> Stream.concat(Stream.of(home), substitutes.stream())
-                                .filter(canRead::test))
-                        .findFirst()
-                        .orElse(NOBODY));
-        return readers;
     }
 
     /** Whether the side's members keep copies of all state while they have no tasks: those of a pool of 0%, or the rest beside one of 100%. */

@@ -1,11 +1,10 @@
 package io.muster.core.streams.assignment;
 
-import io.muster.core.assignor.task.DrainingTaskAssignor;
 import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.assignor.task.WeightedTaskAssignor;
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
-import io.muster.core.pool.Sides;
+import io.muster.core.group.Eligibility;
 import io.muster.core.pool.Units;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
@@ -20,21 +19,17 @@ import io.muster.core.value.load.LoadMove;
 import io.muster.core.value.load.LoadPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * All that the assignor's input is built from. Cheap to take and immutable, so the building can be left to another thread.
  *
- * @param whole has the pools
+ * @param whole has the pools and drains
  * @param group with whole targets: the assignor knows nothing of pauses
  * @param topologies the ready topologies that tasks are assigned from; not empty
  * @param plan empty unless the group is assigned by load
@@ -46,7 +41,6 @@ record AssignorInput(
         List<ConfiguredTopology> topologies,
         LocalStates states,
         TaskAssignor.Replicas copies,
-        Set<String> draining,
         LoadPlan plan,
         PersistentMap<String, Partitions<String>> givenUp) {
     /** @param movesLeft the moves by load that wait for a warm-up */
@@ -69,7 +63,6 @@ record AssignorInput(
                 topologies,
                 LocalStates.of(draft),
                 copies,
-                draft.group().constraints().draining(),
                 plan,
                 draft.memory().streams().progress().givenUp()));
     }
@@ -101,26 +94,14 @@ record AssignorInput(
     }
 
     private SortedMap<String, TaskAssignment> assignWith(TaskAssignor assignor) {
-        Sides sides = new Sides(whole);
-        BiFunction<TaskAssignor.Tasks, Function<String, Units>, SortedMap<String, TaskAssignment>> constrained =
-                whole.pools().isEmpty()
-                        ? (tasks, rows) -> (draining.isEmpty()
-                                        ? assignor
-                                        : new DrainingTaskAssignor(assignor, draining))
-                                .assign(tasks)
-                        : new PooledTasks(assignor, sides, draining)::assign;
+        ConstrainedTasks constrained = new ConstrainedTasks(assignor, new Eligibility(whole));
         if (!group.runsSeveralVersions()) {
             Map<String, List<String>> sources = new HashMap<>();
             topologies.get(0).topology().subtopologies().forEach(each -> sources.put(each.id(), each.allSources()));
-            return constrained.apply(
+            return constrained.assign(
                     tasks(), id -> new Units(sources.getOrDefault(id, List.of()), 0, Integer.MAX_VALUE));
         }
-        Set<String> minor = new HashSet<>(draining);
-        group.members().all().stream()
-                .map(StreamsMember::id)
-                .filter(id -> sides.isMinor(sides.of(id)))
-                .forEach(minor::add);
-        return new MixedVersionTarget(this, minor).assign(constrained);
+        return new MixedVersionTarget(this, constrained.eligibility().minor()).assign(constrained::assign);
     }
 
     /** The input of a group that does not run several versions. */

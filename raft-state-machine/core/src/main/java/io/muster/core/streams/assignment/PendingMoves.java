@@ -3,11 +3,11 @@ package io.muster.core.streams.assignment;
 import io.muster.core.assignor.task.WeightedTaskAssignor;
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
+import io.muster.core.group.Eligibility;
 import io.muster.core.group.LoadPlans;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.StreamsGroupRecord.TargetSet;
 import io.muster.core.message.StreamsGroupRecord.TaskOffsetsSet;
-import io.muster.core.pool.Sides;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
@@ -99,9 +99,9 @@ public final class PendingMoves {
     /** Members of several topology epochs can have uneven shares for good, and so can those that are assigned by load. */
     static boolean isFinal(GroupDraft draft) {
         StreamsGroup group = StreamsParking.withWholeTargets(draft.group());
-        Set<String> draining = draft.group().constraints().draining();
+        Eligibility eligibility = new Eligibility(draft.group());
         List<StreamsMember> members = group.members().all().stream()
-                .filter(member -> !draining.contains(member.id()))
+                .filter(member -> eligibility.isStaying(member.id()))
                 .toList();
         if (group.members().all().stream()
                 .anyMatch(member -> !member.target().warmup().isEmpty())) {
@@ -120,10 +120,9 @@ public final class PendingMoves {
             return true;
         }
         Set<String> stateful = group.indexedTopologyOf(members.get(0).profile()).stateful();
-        Sides sides = new Sides(draft.group());
         return members.stream()
                 .collect(Collectors.groupingBy(
-                        member -> sides.of(member.id()),
+                        member -> eligibility.sides().of(member.id()),
                         Collectors.summarizingInt(member -> member.target()
                                 .active()
                                 .filter((id, partition) -> stateful.contains(id))

@@ -4,9 +4,9 @@ import io.muster.core.assignor.task.TaskAssignor;
 import io.muster.core.assignor.task.TaskLayout;
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.PersistentMap;
+import io.muster.core.group.Eligibility;
 import io.muster.core.group.LoadPlans;
 import io.muster.core.load.Layout;
-import io.muster.core.pool.Sides;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.streams.state.StreamsGroup;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -71,10 +70,9 @@ public final class StreamsLayout {
     }
 
     private Layout layout(GroupDraft draft) {
-        Set<String> draining = group.constraints().draining();
+        Eligibility eligibility = new Eligibility(group);
         List<Layout.Member> threads = members.stream()
-                .map(member -> new Layout.Member(
-                        member.id(), stableId(member), !member.hasLeftTemporarily() && !draining.contains(member.id())))
+                .map(member -> new Layout.Member(member.id(), stableId(member), eligibility.takesMoves(member)))
                 .toList();
         List<Layout.Unit> units = tasks.units().stream()
                 .map(task -> new Layout.Unit(task.id(), partitionsOf(task.id()), task.owner(), isRead(task)))
@@ -86,9 +84,9 @@ public final class StreamsLayout {
         }
         PersistentMap<String, Partitions<String>> givenUp =
                 draft.memory().streams().progress().givenUp();
-        Sides sides = new Sides(group);
-        int[] sideOf =
-                members.stream().mapToInt(member -> sides.of(member.id())).toArray();
+        int[] sideOf = members.stream()
+                .mapToInt(member -> eligibility.sides().of(member.id()))
+                .toArray();
         Layout.Fit fit = (unit, member) -> units.get(unit).owner() == member
                 || (tasks.allows(unit, member)
                         && (units.get(unit).owner() == Layout.NOBODY

@@ -8,6 +8,8 @@ import io.muster.core.assignor.task.TaskAssignor.Subtopology;
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
 import io.muster.core.collection.PartitionNumbers;
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.Eligibility;
+import io.muster.core.group.Eligibility.Candidates;
 import io.muster.core.pool.Sides;
 import io.muster.core.pool.Units;
 import io.muster.core.value.assignment.TaskAssignment;
@@ -23,58 +25,56 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs the assignor once for each side of a group with pools, with that side's tasks. To each run the other sides' members count as drained,
- * so a task that changes sides keeps running until its next owner has warmed up.
- *
- * @param draining member ids
+ * Applies {@link Eligibility} to a task assignor. With pools, it runs once for each side, with that side's tasks. To each run the other sides'
+ * members count as drained, so a task that changes sides keeps running until its next owner has warmed up.
  */
-record PooledTasks(TaskAssignor assignor, Sides sides, Set<String> draining) {
+record ConstrainedTasks(TaskAssignor assignor, Eligibility eligibility) {
     /** @param rows the partitions that the tasks read, by their subtopology id in the input */
     SortedMap<String, TaskAssignment> assign(Tasks tasks, Function<String, Units> rows) {
-        // A member of an older topology epoch takes nothing new, but keeps what it has.
-        Predicate<Member> canRun =
-                member -> member.takesNew() || !member.previous().active().isEmpty();
-        int[] readers = sides.readers(
-                side -> staying(tasks, side).values().stream().anyMatch(canRun),
-                side -> membersOf(tasks, side).values().stream().anyMatch(canRun));
+        Sides sides = eligibility.sides();
+        List<Candidates<Member>> bySide = eligibility.bySide(tasks.members());
+        Candidates<Member> rest = bySide.getLast();
+        if (bySide.size() == 1) {
+            return rest.drained().isEmpty()
+                    ? assignor.assign(tasks)
+                    : new DrainingTaskAssignor(assignor, rest.drained().keySet()).assign(tasks);
+        }
+        int[] readers = eligibility.readers(
+                side -> canRun(bySide.get(side).staying()),
+                side -> canRun(bySide.get(side).drained()));
         SortedMap<String, TaskAssignment> target = new TreeMap<>();
         BiConsumer<String, TaskAssignment> add = (id, some) -> target.merge(id, some, TaskAssignment::plus);
         for (int side = 0; side <= sides.rest(); side++) {
+            Candidates<Member> members = bySide.get(side);
             List<Subtopology> own = tasksOf(tasks, rows, readers, side);
             if (!own.isEmpty()) {
-                assign(tasks, side, own).forEach(add);
+                assign(tasks, members, own).forEach(add);
             } else if (sides.warmsUp(side)) {
-                copies(tasks, side, tasks.subtopologies()).forEach(add);
+                copies(members, tasks.subtopologies()).forEach(add);
             }
-            if (!own.isEmpty() && lacksStandbys(tasks, side)) {
-                copies(tasks, sides.rest(), own).forEach(add);
+            if (!own.isEmpty() && lacksStandbys(tasks, side, members)) {
+                copies(rest, own).forEach(add);
             }
         }
         return withoutCopiesOfOwnTasks(tasks, target);
     }
 
-    private SortedMap<String, Member> membersOf(Tasks tasks, int side) {
-        SortedMap<String, Member> members = new TreeMap<>(tasks.members());
-        members.keySet().removeIf(id -> sides.of(id) != side);
-        return members;
-    }
-
-    private SortedMap<String, Member> staying(Tasks tasks, int side) {
-        SortedMap<String, Member> members = membersOf(tasks, side);
-        members.keySet().removeIf(draining::contains);
-        return members;
+    /** A member of an older topology epoch takes nothing new, but keeps what it has. */
+    private static boolean canRun(Map<String, Member> members) {
+        return members.values().stream()
+                .anyMatch(member ->
+                        member.takesNew() || !member.previous().active().isEmpty());
     }
 
     private List<Subtopology> tasksOf(Tasks tasks, Function<String, Units> rows, int[] readers, int side) {
         List<Subtopology> own = new ArrayList<>();
         for (Subtopology all : tasks.subtopologies()) {
             Units row = rows.apply(all.id());
-            PartitionNumbers numbers =
-                    all.numbers().filter(number -> readers[sides.homeOf(row.topics(), row.from() + number)] == side);
+            PartitionNumbers numbers = all.numbers()
+                    .filter(number -> readers[eligibility.sides().homeOf(row.topics(), row.from() + number)] == side);
             if (!numbers.isEmpty()) {
                 own.add(new Subtopology(all.id(), all.taskCount(), all.stateful(), numbers));
             }
@@ -82,20 +82,21 @@ record PooledTasks(TaskAssignor assignor, Sides sides, Set<String> draining) {
         return own;
     }
 
-    private SortedMap<String, TaskAssignment> assign(Tasks tasks, int side, List<Subtopology> own) {
-        boolean hasSuccessors = staying(tasks, side).values().stream().anyMatch(Member::takesNew);
-        Set<String> leaving = new HashSet<>(draining);
-        tasks.members().keySet().stream().filter(id -> sides.of(id) != side).forEach(leaving::add);
+    private SortedMap<String, TaskAssignment> assign(Tasks tasks, Candidates<Member> members, List<Subtopology> own) {
+        boolean hasSuccessors = members.staying().values().stream().anyMatch(Member::takesNew);
+        Set<String> leaving = new HashSet<>(tasks.members().keySet());
+        leaving.removeIf(members.staying()::containsKey);
         return new DrainingTaskAssignor(assignor, leaving)
-                .assign(new Tasks(hasSuccessors ? tasks.members() : membersOf(tasks, side), own, tasks.copies()));
+                .assign(new Tasks(hasSuccessors ? tasks.members() : members.all(), own, tasks.copies()));
     }
 
     /** A pool of one instance cannot have its own standbys, so the rest has them. The rest takes over if that instance fails. */
-    private boolean lacksStandbys(Tasks tasks, int side) {
+    private boolean lacksStandbys(Tasks tasks, int side, Candidates<Member> members) {
+        Sides sides = eligibility.sides();
         return tasks.copies().standbys() > 0
                 && side != sides.rest()
                 && !sides.warmsUp(sides.rest())
-                && staying(tasks, side).values().stream()
+                && members.staying().values().stream()
                                 .map(Member::processId)
                                 .distinct()
                                 .count()
@@ -103,8 +104,8 @@ record PooledTasks(TaskAssignor assignor, Sides sides, Set<String> draining) {
     }
 
     /** Gives the side a standby of each of these tasks that has state, spread as the tasks would be. */
-    private Map<String, TaskAssignment> copies(Tasks tasks, int side, List<Subtopology> some) {
-        SortedMap<String, Member> members = staying(tasks, side);
+    private static Map<String, TaskAssignment> copies(Candidates<Member> side, List<Subtopology> some) {
+        SortedMap<String, Member> members = new TreeMap<>(side.staying());
         members.values().removeIf(member -> !member.takesNew());
         if (members.isEmpty()) {
             return Map.of();
