@@ -18,6 +18,11 @@ import io.muster.storage.StoreBatch;
 
 /** Encodes a leader's decisions as a log entry, and decodes an entry into store writes. Only the leader encodes records. */
 public final class LogEntryCodec {
+    /** The feature level that introduced the node directory. Like those of {@link FeatureLevel#of}, it is part of the stored format. */
+    public static final int LEVEL_OF_NODES = 5;
+
+    private static final int LEVEL_OF_TENANT_LIMITS = 10;
+
     /** Field 3 with the wire type of a message, which {@code Entry} skips. It holds an empty field 4. */
     private static final byte[] STOP_MARK = {0x1a, 0x02, 0x22, 0x00};
 
@@ -37,11 +42,11 @@ public final class LogEntryCodec {
         }
         if (!change.nodes().equals(NodeDirectory.NONE)) {
             message.setNodes(NodeDirectoryCodec.encode(change.nodes()))
-                    .setFeatureLevel(Math.max(message.getFeatureLevel(), FeatureLevel.NODE_DIRECTORY));
+                    .setFeatureLevel(Math.max(message.getFeatureLevel(), LEVEL_OF_NODES));
         }
         if (change.tenantLimit() != null) {
             message.setTenantLimit(StoredRecords.encode(change.tenantLimit()))
-                    .setFeatureLevel(Math.max(message.getFeatureLevel(), FeatureLevel.TENANTS));
+                    .setFeatureLevel(Math.max(message.getFeatureLevel(), LEVEL_OF_TENANT_LIMITS));
         }
         entry.batches().forEach(batch -> message.addBatches(encode(batch, entry.token())));
         return message.build().toByteArray();

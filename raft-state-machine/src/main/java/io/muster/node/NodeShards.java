@@ -13,7 +13,6 @@ import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.ShardRouter;
 import io.muster.core.GroupEngine;
 import io.muster.core.message.Command;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.raft.RatisNode;
@@ -327,13 +326,8 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
 
     @Override
     public ClaimMarks claimMarks(int shard) {
-        AppliedGroups applied = appliedGroups(shard);
-        List<String> known = applied.claimMarks();
-        return new ClaimMarks(
-                known.isEmpty() ? "" : known.getLast(),
-                known,
-                takeOverClaims,
-                applied.featureLevel() >= FeatureLevel.CLAIM_SUBSCRIPTIONS);
+        List<String> known = appliedGroups(shard).claimMarks();
+        return new ClaimMarks(known.isEmpty() ? "" : known.getLast(), known, takeOverClaims);
     }
 
     @Override

@@ -73,7 +73,7 @@ record GroupDecider(
 
     /** See {@link RoutineCommits#answer}. */
     Optional<RoutineCommits.Result> routine(GroupMailbox mailbox, Command command, long nowMillis) {
-        return RoutineCommits.answer(mailbox.group(), mailbox.memory(), command, changes.featureLevel(), nowMillis);
+        return RoutineCommits.answer(mailbox.group(), mailbox.memory(), command, nowMillis);
     }
 
     /** The store is up to date, because nothing of a group is in flight while it is decided on. */

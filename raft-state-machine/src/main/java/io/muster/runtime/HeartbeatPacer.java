@@ -53,18 +53,15 @@ final class HeartbeatPacer {
 
     private final CoordinatorConfig config;
     private final Clock clock;
-    private final IntSupplier featureLevel;
     private final IntSupplier members;
     private final Backlog backlog;
     private double budget = BUDGET;
     private long refilledAtMillis;
 
     /** @param members counts those of the shard */
-    HeartbeatPacer(
-            CoordinatorConfig config, Clock clock, IntSupplier featureLevel, IntSupplier members, Backlog backlog) {
+    HeartbeatPacer(CoordinatorConfig config, Clock clock, IntSupplier members, Backlog backlog) {
         this.config = config;
         this.clock = clock;
-        this.featureLevel = featureLevel;
         this.members = members;
         this.backlog = backlog;
         this.refilledAtMillis = clock.monotonicMillis();
@@ -124,8 +121,7 @@ final class HeartbeatPacer {
             MemberHeartbeat heartbeat,
             Response response,
             int perSecond) {
-        if (!GroupConfigs.allowsShortInterval(group, heartbeat, config, featureLevel.getAsInt())
-                || backlog.isBehind()) {
+        if (!GroupConfigs.allowsShortInterval(group, heartbeat, config) || backlog.isBehind()) {
             return response;
         }
         if (response instanceof ConsumerHeartbeatResponse answer && answer.memberEpoch() > 0) {

@@ -117,7 +117,7 @@ final class Leadership {
         changes = new ShardChanges(
                 ports.groups(), proposals, () -> mailboxes.all().forEach(GroupMailbox::dropKeepAlives));
         decider = new GroupDecider(engine, config, ports, topics, changes, logicalClock);
-        HeartbeatPacer pacer = new HeartbeatPacer(config, clock, changes::featureLevel, timers::sessions, backlog);
+        HeartbeatPacer pacer = new HeartbeatPacer(config, clock, timers::sessions, backlog);
         quietPath = new QuietPath(clock, timers, decider, pacer, proposals, counters);
         rounds = new DecisionRounds(
                 term,
@@ -138,7 +138,7 @@ final class Leadership {
     /** Scans the stored groups and proposes the first entry. */
     void begin() {
         ShardSweeper sweeper = new ShardSweeper(term, config, ports, mailboxes);
-        budget.begin(changes::featureLevel, mailboxes::visit);
+        budget.begin(mailboxes::visit);
         sweeper.scan(directory::scan, storedIds -> {
             SortedSet<String> groupIds = owned.start(storedIds, mailboxes.all());
             budget.scanned(groupIds);

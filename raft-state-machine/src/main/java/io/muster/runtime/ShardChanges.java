@@ -57,12 +57,6 @@ final class ShardChanges {
 
     /** Replaces a tenant's limit, or answers with a refusal. */
     CompletableFuture<Response> limit(TenantLimit limit) {
-        if (featureLevel() < FeatureLevel.TENANTS) {
-            return CompletableFuture.completedFuture(new Response.Refused(
-                    GroupError.UNSUPPORTED_VERSION,
-                    "A limit needs feature level " + FeatureLevel.TENANTS
-                            + "; finish the upgrade and run `muster cluster raise-level`"));
-        }
         return propose(ShardChange.limit(limit))
                 .thenApply(applied -> applied
                         ? new Response.Done()

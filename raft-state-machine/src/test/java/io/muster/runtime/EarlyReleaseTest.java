@@ -8,7 +8,6 @@ import io.muster.core.SampleCommits;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
@@ -227,17 +226,11 @@ final class EarlyReleaseTest {
         assertThat(joins).extracting(BrokerOperation.Join::pastGeneration).containsExactly(GENERATION);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void claim_staysForTenMinutes_ifThatIsConfigured_orOlderNodesMayLead(boolean isConfigured) {
-        if (isConfigured) {
-            shard = new ShardFixture(ChangedConfigs.withRetention(
-                    CoordinatorConfig.defaults("test"),
-                    new CoordinatorConfig.Retention(1_800_000, RELEASE_MILLIS, RELEASE_MILLIS, MINUTE, MINUTE)));
-        } else {
-            shard.lead();
-            shard.setFeatureLevel(FeatureLevel.EARLY_RELEASES - 1);
-        }
+    @Test
+    void claim_staysForTenMinutes_ifThatIsConfigured() {
+        shard = new ShardFixture(ChangedConfigs.withRetention(
+                CoordinatorConfig.defaults("test"),
+                new CoordinatorConfig.Retention(1_800_000, RELEASE_MILLIS, RELEASE_MILLIS, MINUTE, MINUTE)));
         stop();
 
         runUntil(RELEASE_MILLIS - 1_000);

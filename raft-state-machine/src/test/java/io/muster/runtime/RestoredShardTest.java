@@ -7,6 +7,7 @@ import io.muster.core.GroupEngine;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.GroupCommand;
+import io.muster.core.message.GroupRecord;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsGroupRecord;
@@ -138,14 +139,14 @@ final class RestoredShardTest {
         old.ask(new OperatorCommand.Pause("g", PartitionScope.ALL, request));
         old.ask(new OperatorCommand.Drain("g", new MemberSelector("m", ""), request));
         assertThat(old.records("g"))
-                .filteredOn(CommonRecord.OfConstraint.class::isInstance)
+                .filteredOn(RestoredShardTest::isOfConstraint)
                 .hasSize(3);
         ShardFixture next = new ShardFixture();
         next.restoreFrom(old);
         next.lead();
 
         assertThat(next.records("g"))
-                .filteredOn(CommonRecord.OfConstraint.class::isInstance)
+                .filteredOn(RestoredShardTest::isOfConstraint)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         CommonRecord.ConstraintSet.class,
@@ -163,5 +164,9 @@ final class RestoredShardTest {
                 .isInstanceOfSatisfying(
                         Response.Refused.class,
                         refused -> assertThat(refused.error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID));
+    }
+
+    private static boolean isOfConstraint(GroupRecord record) {
+        return record instanceof CommonRecord.ConstraintSet || record instanceof CommonRecord.ParkedSet;
     }
 }

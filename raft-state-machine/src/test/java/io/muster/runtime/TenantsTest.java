@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.Command;
-import io.muster.core.message.CommonRecord;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.MemberHeartbeat;
@@ -196,23 +194,6 @@ final class TenantsTest {
         assertAccepted(new GroupCommand.Delete("h"));
         shard.run(10);
         assertThat(holdings()).containsExactly("User:job 1 1");
-    }
-
-    @Test
-    void belowTheLevel_groupsCountForTheirMembersAddress_andNoLimitIsSet() {
-        shard.setFeatureLevel(FeatureLevel.TENANTS - 1);
-        shard.lead();
-        start(TEAM, "running", 1);
-        start(TEAM, "stopped", 1);
-        assertAccepted(heartbeat(TEAM, "stopped", "m0", MemberHeartbeat.LEAVE_EPOCH));
-
-        shard.lead();
-
-        assertThat(holdings()).containsExactly("/127.0.0.1 2 1");
-        assertThat(shard.records("running")).noneMatch(CommonRecord.TenantSet.class::isInstance);
-        assertThat(limit(new TenantLimit(TEAM, 0, 0)).toString()).contains("needs feature level 10");
-        fill(JOB, true);
-        assertAccepted(join(HOST, "new", "m0"));
     }
 
     @Test

@@ -363,8 +363,8 @@ abstract class ClaimContract
     void claim_ofAClusterOfTheSameName_isTakenOverOnPurpose() throws InterruptedException {
         // Given
         try (Claims first = green("first");
-                Claims clone = new Claims(
-                        brokers.bootstrap(), "green", new ClaimMarks("clone", List.of("clone"), true, true))) {
+                Claims clone =
+                        new Claims(brokers.bootstrap(), "green", new ClaimMarks("clone", List.of("clone"), true))) {
             ClaimIdentity identity = first.take("taken-over");
 
             // When
@@ -413,8 +413,7 @@ abstract class ClaimContract
 
     /** A cluster named green that claims under the last of these marks. */
     private Claims green(String... marks) {
-        return new Claims(
-                brokers.bootstrap(), "green", new ClaimMarks(marks[marks.length - 1], List.of(marks), false, true));
+        return new Claims(brokers.bootstrap(), "green", new ClaimMarks(marks[marks.length - 1], List.of(marks), false));
     }
 
     @Scene
@@ -442,11 +441,6 @@ abstract class ClaimContract
     @Override
     public Claims blue() {
         return blue;
-    }
-
-    @Override
-    public Claims blueBelowLevelNine() {
-        return new Claims(brokers.bootstrap(), "blue", new ClaimMarks("blue", List.of("blue"), false, false));
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.muster.cluster.kafka.RawKafka;
 import io.muster.cluster.kit.ClientSettings;
 import io.muster.cluster.kit.NumberedTopic;
 import io.muster.cluster.nodes.MusterCluster;
-import io.muster.core.value.claim.ClaimMarks;
+import io.muster.core.value.claim.ClaimSubscription;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,13 +121,13 @@ class ClaimKeepsOffsetsTest {
             member.commitSync(Map.of(new TopicPartition("added", 0), new OffsetAndMetadata(0)));
         }
 
-        /** The claim of a lower feature level also shows that the brokers' warnings reach their log. */
+        /** The claim in the form of early releases also shows that the brokers' warnings reach their log. */
         private void commitBesideMuster() {
-            ClaimMarks belowLevelNine = new ClaimMarks("blue", List.of("blue"), false, false);
-            try (Claims claims = new Claims(brokers.bootstrap(), "blue", belowLevelNine);
+            try (Claims claims = new Claims(brokers.bootstrap(), "blue");
                     RawKafka broker = new RawKafka(brokers.port(0)).waitAtMost(Duration.ofSeconds(60))) {
                 Offsets offsets = new Offsets(broker);
-                assertThat(offsets.commit(OLDER, claims.take(OLDER), 7)).isEqualTo(Errors.NONE);
+                assertThat(offsets.commit(OLDER, claims.take(OLDER, ClaimSubscription.ALL), 7))
+                        .isEqualTo(Errors.NONE);
                 assertThat(offsets.commitWithoutMember(UNCLAIMED, 7)).isEqualTo(Errors.NONE);
             }
         }

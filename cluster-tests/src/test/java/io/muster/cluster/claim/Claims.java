@@ -31,7 +31,7 @@ final class Claims implements AutoCloseable {
     private final ClaimMarks marks;
 
     Claims(String bootstrap, String clusterName) {
-        this(bootstrap, clusterName, new ClaimMarks(clusterName, List.of(clusterName), false, true));
+        this(bootstrap, clusterName, new ClaimMarks(clusterName, List.of(clusterName), false));
     }
 
     Claims(String bootstrap, String clusterName, ClaimMarks marks) {
@@ -73,12 +73,14 @@ final class Claims implements AutoCloseable {
 
     /** Takes the claim, however often upstream's coordinator has to be asked. */
     ClaimIdentity take(String groupId) {
+        return take(groupId, ClaimSubscription.NONE);
+    }
+
+    ClaimIdentity take(String groupId, ClaimSubscription subscription) {
+        BrokerOperation join = new BrokerOperation.Join(SESSION_MILLIS, false, new TreeMap<>(), subscription, 0);
         return Awaitility.await()
                                 .atMost(LIMIT)
-                                .until(
-                                        () -> run(groupId, new BrokerOperation.Join(SESSION_MILLIS))
-                                                .outcome(),
-                                        BrokerOutcome.Joined.class::isInstance)
+                                .until(() -> run(groupId, join).outcome(), BrokerOutcome.Joined.class::isInstance)
                         instanceof BrokerOutcome.Joined joined
                 ? joined.identity()
                 : new ClaimIdentity("", -1);

@@ -7,6 +7,7 @@ import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.core.value.claim.ClaimSubscription.Coverage;
 import io.muster.core.value.classic.ClassicMembers;
 import io.muster.testing.SideBySide.Scene;
@@ -19,9 +20,6 @@ import org.junit.jupiter.api.Test;
 interface SubscriptionContract {
     /** The claims of a cluster named blue. */
     Claims blue();
-
-    /** The same cluster at a feature level at which its claims name no topics. */
-    Claims blueBelowLevelNine();
 
     /** A new connection to the broker. */
     RawKafka connection();
@@ -84,24 +82,18 @@ interface SubscriptionContract {
     }
 
     @Scene
-    default void subscription_followsTheFeatureLevel() throws InterruptedException {
-        String group = "levels";
-        try (RawKafka broker = connection();
-                Claims older = blueBelowLevelNine()) {
-            ClaimIdentity claim = older.assign(group, older.take(group), 1).identity();
-            byte[] olderForm = ClassicMember.metadataIn(broker, group);
-            assertThat(olderForm).containsExactly(0, 0, 0, 0, 0, 2, 0, 4, 'b', 'l', 'u', 'e');
+    default void subscription_inTheFormOfEarlyReleases_staysValid() throws InterruptedException {
+        String group = "early-form";
+        try (RawKafka broker = connection()) {
+            ClaimIdentity claim = blue().take(group, ClaimSubscription.ALL);
+            assertThat(ClassicMember.metadataIn(broker, group))
+                    .containsExactly(0, 0, 0, 0, 0, 2, 0, 4, 'b', 'l', 'u', 'e');
 
             // The claim stays valid, and keeps its form until it drops topics.
             claim = subscribed(group, claim, Coverage.WIDER, false, "other");
             assertKept(broker, group);
             claim = subscribed(group, claim, Coverage.EXACT, true, "other");
             assertThat(new Offsets(broker).delete(group)).isEqualTo(Errors.NONE);
-
-            // A cluster that is restored from an older backup goes back.
-            assertThat(older.assign(group, claim, 1).continues(claim)).isTrue();
-            assertThat(ClassicMember.metadataIn(broker, group)).isEqualTo(olderForm);
-            assertKept(broker, group);
         }
     }
 

@@ -20,7 +20,6 @@ import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GatewayReport;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.GroupInspection;
@@ -174,9 +173,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
 
         @Override
         public Optional<GroupLogic<?, ?>> on(GroupCommand.OffsetsReset reset) {
-            if (draft.context().featureLevel() >= FeatureLevel.LOSS_HISTORY) {
-                OffsetResets.note(draft, reset.setBy(), reset.moves(), reset.unlisted());
-            }
+            OffsetResets.note(draft, reset.setBy(), reset.moves(), reset.unlisted());
             return reply(new Response.Done());
         }
 
@@ -184,7 +181,6 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         public Optional<GroupLogic<?, ?>> on(GroupCommand.AlterConfigs alter) {
             Optional<String> error = GroupConfigUpdates.validate(
                             alter.changes(), draft.context().config())
-                    .or(() -> GroupConfigUpdates.validateAlias(alter.changes(), draft.context()))
                     .or(() -> GroupConfigUpdates.validateLevel(
                             alter.changes(), draft.context().featureLevel()))
                     .or(() -> Adoption.validate(draft, alter.changes()))

@@ -4,7 +4,6 @@ import io.muster.core.message.Arrival;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.CommonRecord;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.migration.Adoption;
@@ -17,9 +16,7 @@ final class GroupTenant {
 
     /** Stores the tenant if the group's other records would show another one. It never causes a write by itself. */
     static void keep(GroupDraft draft, List<Arrival> arrivals) {
-        if (draft.recordCount() == 0
-                || !draft.group().exists()
-                || draft.context().featureLevel() < FeatureLevel.TENANTS) {
+        if (draft.recordCount() == 0 || !draft.group().exists()) {
             return;
         }
         String tenant = tenantOf(draft, arrivals);

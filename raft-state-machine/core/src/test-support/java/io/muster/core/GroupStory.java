@@ -7,6 +7,7 @@ import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommonRecord;
+import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.message.Effect;
 import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupRecord;
@@ -16,12 +17,14 @@ import io.muster.core.message.InternalCommand.Loaded;
 import io.muster.core.message.InternalCommand.TimerFired;
 import io.muster.core.message.MemberRequest;
 import io.muster.core.message.ObservedGroup;
+import io.muster.core.message.StreamsGroupRecord;
 import io.muster.core.message.TargetComputation;
 import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.ClaimListing;
 import io.muster.core.state.Decision;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
+import io.muster.core.state.GroupMember;
 import io.muster.core.state.KnownConnections;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.value.ChangedConfigs;
@@ -32,6 +35,7 @@ import io.muster.core.value.assignment.AssignorException;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.OffsetsDigest;
 import io.muster.core.value.classic.ClassicGroup;
+import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.member.ShardTime;
 import io.muster.core.value.topic.PartitionRacks;
@@ -268,7 +272,31 @@ public final class GroupStory {
     }
 
     public void featureLevel(int level) {
+        if (level < FeatureLevel.FLOOR) {
+            throw new IllegalArgumentException("no decision is made at level " + level);
+        }
         featureLevel = level;
+    }
+
+    /** Takes from the members' records what early releases did not store: the roles of classic members, and the epochs of tasks. */
+    public void storeAsEarlyReleasesDid() {
+        for (GroupMember member : group.typed().members().all()) {
+            if (member.profile() instanceof ConsumerGroupRecord.MemberSet set && set.classic() != null) {
+                replace(new ConsumerGroupRecord.MemberSet(
+                        set.details(),
+                        set.subscribedTopicNames(),
+                        set.subscribedTopicRegex(),
+                        set.serverAssignor(),
+                        set.classic().withRole(ClassicProfile.Role.UNKNOWN)));
+            } else if (member.current() instanceof StreamsGroupRecord.CurrentSet current) {
+                replace(current.withHeldSince(new TreeMap<>()));
+            }
+        }
+    }
+
+    private void replace(GroupRecord record) {
+        group = engine.evolve(group, record);
+        stored = engine.evolve(stored, record);
     }
 
     /** A gateway sees topics being created. */

@@ -114,6 +114,7 @@ public abstract class StoryScript {
             case "time" -> story.pass(Long.parseLong(words.get(1)));
             case "connect" -> done(() -> story.connect(words.get(1)));
             case "level" -> done(() -> story.featureLevel(Integer.parseInt(words.get(1))));
+            case "old-records" -> done(story::storeAsEarlyReleasesDid);
             case "new-leader" -> story.newLeader();
             case "topics-created" -> done(story::topicsAreCreated);
             case "wall-clock" -> done(() -> story.wallClockJumps(Long.parseLong(words.get(1))));

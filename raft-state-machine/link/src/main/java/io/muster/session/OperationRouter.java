@@ -88,7 +88,7 @@ final class OperationRouter implements BrokerOperations {
             List<ConnectedGateway> asked,
             Consumer<BrokerOutcome> report) {
         synchronized (pending) {
-            Optional<ConnectedGateway> chosen = choice.forOperation(groupId, operation, asked);
+            Optional<ConnectedGateway> chosen = choice.choose(asked);
             chosen.ifPresent(gateway -> pending.send(
                     gateway,
                     groupId,

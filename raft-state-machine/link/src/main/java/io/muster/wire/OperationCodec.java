@@ -201,13 +201,12 @@ public final class OperationCodec {
                 .setCurrent(marks.current())
                 .addAllKnown(marks.known())
                 .setTakesOver(marks.takesOver())
-                .setNamesTopics(marks.namesTopics())
+                .setNamesTopics(true)
                 .build();
     }
 
     public static ClaimMarks decode(Wire.ClaimMarks message) {
-        return new ClaimMarks(
-                message.getCurrent(), message.getKnownList(), message.getTakesOver(), message.getNamesTopics());
+        return new ClaimMarks(message.getCurrent(), message.getKnownList(), message.getTakesOver());
     }
 
     public static Wire.ClaimOutcome encode(BrokerOutcome outcome) {

@@ -8,7 +8,6 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.core.value.claim.OffsetsDigest;
-import io.muster.core.value.steering.PartitionScope;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.proto.Wire;
 import io.muster.support.Scheduler;
@@ -78,24 +77,6 @@ class OperationRouterTest {
     }
 
     @Test
-    void bestEffortRead_goesToAnOlderGateway_onlyIfThereIsNoOther() {
-        // Given
-        BrokerOperation read = BrokerOperation.ReadOffsets.current(PartitionScope.NONE, true);
-        RecordedFrames older = gateway("a", FeatureLevel.BEST_EFFORT_READS - 1);
-        claims.start("g", read, reported::add);
-        RecordedFrames newer = gateway("b");
-
-        // When
-        for (int i = 0; i < 3; i++) {
-            claims.start("g", read, reported::add);
-        }
-
-        // Then
-        assertThat(requests(older)).hasSize(1);
-        assertThat(requests(newer)).hasSize(3);
-    }
-
-    @Test
     void gateway_thatDoesNotKeepUp_getsNoOperation() {
         // Given
         RecordedFrames slow = gateway("a");
@@ -108,21 +89,6 @@ class OperationRouterTest {
         // Then
         assertThat(requests(slow)).isEmpty();
         assertThat(requests(ready)).hasSize(1);
-    }
-
-    @Test
-    void olderGateway_getsNoOperation_onceClaimsNameTopics() {
-        // Given
-        shard.marks = new ClaimMarks("", List.of(), false, true);
-        RecordedFrames older = gateway("a", FeatureLevel.CLAIM_SUBSCRIPTIONS - 1);
-        RecordedFrames current = gateway("b");
-
-        // When
-        claims.start("g", operation(), reported::add);
-
-        // Then
-        assertThat(requests(older)).isEmpty();
-        assertThat(requests(current)).hasSize(1);
     }
 
     @Test
@@ -268,24 +234,19 @@ class OperationRouterTest {
     /** A shard whose claim marks may be unreadable. */
     private static final class FailingMarks extends OneShard {
         private @Nullable RuntimeException failure;
-        private ClaimMarks marks = ClaimMarks.NONE;
 
         @Override
         public ClaimMarks claimMarks(int number) {
             if (failure != null) {
                 throw failure;
             }
-            return marks;
+            return ClaimMarks.NONE;
         }
     }
 
     private RecordedFrames gateway(String id) {
-        return gateway(id, FeatureLevel.SUPPORTED);
-    }
-
-    private RecordedFrames gateway(String id, int featureLevel) {
         Wire.GatewayFrame.Builder hello = OneShard.hello(id).toBuilder();
-        hello.getHelloBuilder().setSupportedFeatureLevel(featureLevel);
+        hello.getHelloBuilder().setSupportedFeatureLevel(FeatureLevel.SUPPORTED);
         RecordedFrames frames = new RecordedFrames();
         streams.add(frames.gateway(new ConnectedGateways(shard, timer), shard, hello.build()));
         return frames;

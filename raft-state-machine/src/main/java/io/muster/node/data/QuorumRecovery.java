@@ -3,6 +3,7 @@ package io.muster.node.data;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.NodeDirectory.Node;
+import io.muster.codec.LogEntryCodec;
 import io.muster.codec.RestoredRecords;
 import io.muster.codec.StoredRecords;
 import io.muster.core.message.FeatureLevel;
@@ -163,7 +164,7 @@ public final class QuorumRecovery implements AutoCloseable {
         RestoredRecords records = new RestoredRecords("recovered from node " + config.nodeId(), Instant.now());
         RestoredShards.Shard target = restored.begin(shard, source.appliedIndex(), records);
         source.forEach(target::add);
-        int level = Math.max(FeatureLevel.NODE_DIRECTORY, StoredRecords.featureLevel(source));
+        int level = Math.max(LogEntryCodec.LEVEL_OF_NODES, StoredRecords.featureLevel(source));
         StoredRecords.setFeatureLevel(target.batch(), level);
         StoredRecords.setNodes(target.batch(), after);
         target.finish(config.cluster().of(incarnation()).under(after), new RandomIds().freshId());

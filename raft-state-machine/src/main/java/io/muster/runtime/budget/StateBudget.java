@@ -5,7 +5,6 @@ import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
@@ -40,7 +39,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +59,6 @@ public final class StateBudget {
     private final ThreadOwner owner = new ThreadOwner();
     private final FormerMembers former;
     private boolean hasLimits;
-    private IntSupplier featureLevel = () -> FeatureLevel.FIRST;
     private Consumer<String> visit = groupId -> {};
     private volatile StateAccounts accounts;
     private volatile long usedBytes;
@@ -99,8 +96,7 @@ public final class StateBudget {
      *
      * @param visitor has the next round settle a group that {@linkplain #wantsEvicted must make room}
      */
-    public void begin(IntSupplier level, Consumer<String> visitor) {
-        featureLevel = level;
+    public void begin(Consumer<String> visitor) {
         visit = visitor;
     }
 
@@ -122,7 +118,7 @@ public final class StateBudget {
     public void end() {
         accounts = accounts.next();
         former.clear();
-        begin(() -> FeatureLevel.FIRST, groupId -> {}); // lets go of the leadership
+        begin(groupId -> {}); // lets go of the leadership
         usedBytes = 0;
     }
 
@@ -154,7 +150,7 @@ public final class StateBudget {
     public void count(Command command) {
         if (command instanceof MemberRequest) {
             Optional<Tenant> tenant = command instanceof MemberHeartbeat heartbeat && heartbeat.joins()
-                    ? accounts.tenants().find(tenantOf(heartbeat))
+                    ? accounts.tenants().find(heartbeat.tenant())
                     : accounts.tenantOf(command.groupId());
             tenant.ifPresent(sender -> sender.onRequests(1, clock.monotonicMillis()));
         }
@@ -176,7 +172,7 @@ public final class StateBudget {
         if (!(pending.command() instanceof MemberHeartbeat join && join.joins())) {
             return false;
         }
-        String tenant = tenantOf(join);
+        String tenant = join.tenant();
         long weight = GroupWeight.MIN_BYTES + HeapBytes.of(join);
         boolean evicted = accounts.isEvicted(join.groupId());
         if (!evicted && !accounts.isUnknown(join.groupId())) {
@@ -203,15 +199,10 @@ public final class StateBudget {
         return !fits;
     }
 
-    /** The tenant of a group that this join starts. */
-    private String tenantOf(MemberHeartbeat join) {
-        return featureLevel.getAsInt() < FeatureLevel.TENANTS ? join.client().clientHost() : join.tenant();
-    }
-
     /** Empty for any other command. */
     private String tenantOfJoin(Command command) {
         if (command instanceof MemberHeartbeat join && join.joins()) {
-            return tenantOf(join);
+            return join.tenant();
         }
         return command instanceof ClassicCommand.Join join ? join.tenant() : "";
     }

@@ -109,7 +109,7 @@ class TopologyRollProperties {
         String explained = PartitionsWithoutReader.describe(
                         group,
                         new KnownTopics(
-                                TopicCatalogue.EMPTY, life.story().group().topicBasis(), false))
+                                TopicCatalogue.EMPTY, life.story().group().topicBasis()))
                 .orElse("");
         assertThat(unread).allMatch(explained::contains);
         assertThat(explained.isEmpty()).isEqualTo(unread.isEmpty());

@@ -135,7 +135,7 @@ final class ClaimRequirements {
 
     private String marks() {
         ClaimIdentity identity = claims.join().identity();
-        ClaimMarks clone = new ClaimMarks("clone", List.of("clone"), false, true);
+        ClaimMarks clone = new ClaimMarks("clone", List.of("clone"), false);
         int sessionMillis = claims.sessionTimeoutMillis();
         claims.expect(BrokerOutcome.OwnedElsewhere.class, new BrokerOperation.Join(sessionMillis), clone);
         claims.expect(

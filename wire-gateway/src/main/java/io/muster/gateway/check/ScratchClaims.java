@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Runs a gateway's broker operations on the scratch group, one after the other. An unexpected outcome is a {@link Violation}. */
 final class ScratchClaims {
-    static final ClaimMarks MARKS = new ClaimMarks("first", List.of("first"), false, true);
+    static final ClaimMarks MARKS = new ClaimMarks("first", List.of("first"), false);
 
     /** The claim's own and the placeholder's. */
     private static final int JOIN_CONNECTIONS = 2;

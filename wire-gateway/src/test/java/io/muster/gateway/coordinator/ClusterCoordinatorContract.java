@@ -472,7 +472,7 @@ abstract class ClusterCoordinatorContract {
                         .containsExactly(new OperationExecutor.Task(
                                 "g",
                                 new BrokerOperation.Join(1_000),
-                                new ClaimMarks("now", List.of("before", "now"), true, true))));
+                                new ClaimMarks("now", List.of("before", "now"), true))));
     }
 
     ClusterCoordinator coordinator(Duration failoverTimeout) {

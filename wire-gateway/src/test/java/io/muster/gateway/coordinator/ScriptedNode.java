@@ -135,7 +135,7 @@ final class ScriptedNode implements LocalShards {
 
     @Override
     public ClaimMarks claimMarks(int shard) {
-        return new ClaimMarks("now", List.of("before", "now"), true, true);
+        return new ClaimMarks("now", List.of("before", "now"), true);
     }
 
     @Override

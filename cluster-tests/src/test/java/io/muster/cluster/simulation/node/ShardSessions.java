@@ -9,7 +9,6 @@ import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.cluster.simulation.machine.VirtualTimers;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response;
 import io.muster.core.value.claim.ClaimMarks;
 import io.muster.raft.apply.StoredGroups;
@@ -134,11 +133,7 @@ public final class ShardSessions implements LocalShards, Executor {
     public ClaimMarks claimMarks(int shard) {
         StoredGroups applied = new StoredGroups(process.machine()::store);
         List<String> known = applied.claimMarks();
-        return new ClaimMarks(
-                known.isEmpty() ? "" : known.getLast(),
-                known,
-                false,
-                applied.featureLevel() >= FeatureLevel.CLAIM_SUBSCRIPTIONS);
+        return new ClaimMarks(known.isEmpty() ? "" : known.getLast(), known, false);
     }
 
     @Override

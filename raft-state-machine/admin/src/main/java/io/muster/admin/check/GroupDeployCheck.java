@@ -3,7 +3,6 @@ package io.muster.admin.check;
 import io.muster.admin.facts.Phrases;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.topology.TopicFacts;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.TopologyVersion.TopicReport;
@@ -20,7 +19,6 @@ import java.util.Set;
 /** Predicts what a group would answer to the join of a described version. The caller reads the topics and offsets that it names. */
 public final class GroupDeployCheck {
     private final TopologyOverview overview;
-    private final int featureLevel;
     private final Topology current;
     private final boolean knowsProcessors;
     private final DeployComparison comparison;
@@ -39,7 +37,6 @@ public final class GroupDeployCheck {
                 overview.find(overview.current().orElseThrow()).orElseThrow();
         Optional<ProcessorGraph> running = overview.description().flatMap(PushedDescriptionCodec::decode);
         this.overview = overview;
-        this.featureLevel = snapshot.context().featureLevel();
         this.current = entry.version().topology();
         this.knowsProcessors = running.isPresent();
         this.comparison = new DeployComparison(snapshot.group().id() + "-", current, running, deploy);
@@ -79,8 +76,7 @@ public final class GroupDeployCheck {
 
     /** @param offsets those of {@link #partitions} */
     public TopologyCheck result(TopicFacts counts, Reading offsets) {
-        TopicFacts facts =
-                asksBrokers() ? offsets.facts(partitions(counts)).withPartitions(counts.partitions()) : counts;
+        TopicFacts facts = offsets.facts(partitions(counts)).withPartitions(counts.partitions());
         long unread =
                 unread(overview.judge(topology(), counts, TopicReport.UNKNOWN).toCount(), offsets);
         TopologyVerdict join = overview.judge(topology(), facts, unread);
@@ -97,32 +93,16 @@ public final class GroupDeployCheck {
     }
 
     private TopologyCheck.Builder withOutcome(TopologyCheck.Builder check, TopologyVerdict join) {
-        if (featureLevel < FeatureLevel.TOPOLOGY_VERSIONS && !topology().equals(current)) {
-            return check.setVerdict(Verdict.VERDICT_REFUSED)
-                    .setReason("a topology cannot change below feature level " + FeatureLevel.TOPOLOGY_VERSIONS);
-        }
         return switch (join.outcome()) {
             case REFUSED_BY_POLICY, CANNOT_RUN ->
                 check.setVerdict(Verdict.VERDICT_REFUSED).setReason(join.reason());
             case NEEDS_APPROVAL ->
                 check.setVerdict(Verdict.VERDICT_NEEDS_APPROVAL).setReason(join.reason());
-            case ACCEPTED -> accepted(check, join);
+            case ACCEPTED ->
+                remembered.filter(overview::isApproved).isPresent()
+                        ? check.setVerdict(Verdict.VERDICT_APPROVED).clearReason()
+                        : check;
         };
-    }
-
-    private TopologyCheck.Builder accepted(TopologyCheck.Builder check, TopologyVerdict join) {
-        if (remembered.filter(overview::isApproved).isPresent()) {
-            return check.setVerdict(Verdict.VERDICT_APPROVED).clearReason();
-        }
-        return asksBrokers() || join.questions().toCreate().isEmpty()
-                ? check
-                : check.setVerdict(Verdict.VERDICT_NEEDS_APPROVAL)
-                        .setReason("new internal topics cannot be validated at feature level " + featureLevel);
-    }
-
-    /** Whether a join would learn more from the brokers than partition counts and unread records. */
-    private boolean asksBrokers() {
-        return featureLevel >= FeatureLevel.TOPIC_FACTS;
     }
 
     /** Transaction markers count as records. */

@@ -28,7 +28,6 @@ import io.muster.admin.report.PoolReport;
 import io.muster.admin.report.SeekReports;
 import io.muster.admin.report.TopicDrift;
 import io.muster.core.LeaderSnapshot;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.migration.Adoption;
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupState;
@@ -106,10 +105,6 @@ public final class Explanations {
                         .setUntilMillis(terms.untilMillis())
                         .setKeepLost(terms.keepsLost())
                         .setNote(terms.note()));
-        if (leader.snapshot().context().featureLevel() < FeatureLevel.REBALANCE_ENDINGS) {
-            explanation.addGaps("The time until the group is stable is recorded from feature level "
-                    + FeatureLevel.REBALANCE_ENDINGS + ".");
-        }
         DisconnectFindings.of(facts).ifPresent(explanation::addFindings);
         SeekReports.waitOf(leader).ifPresent(explanation::addWaits);
         new WaitFindings(facts).all().forEach(explanation::addWaits);

@@ -6,7 +6,6 @@ import io.muster.core.GroupSnapshot;
 import io.muster.core.LeaderSnapshot;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.ObservedGroup;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupType;
@@ -44,8 +43,7 @@ public record GroupsAtBrokers(SamplerSetup setup, BrokerOperations gateways, Sam
      */
     public CompletableFuture<Optional<GroupDetails>> find(LeaderSnapshot leader) {
         GroupSnapshot absent = leader.snapshot();
-        // A gateway of an older level would not understand the question.
-        if (setup.brokerGroups().isEmpty() || absent.context().featureLevel() < FeatureLevel.CLASSIC_MEMBERS) {
+        if (setup.brokerGroups().isEmpty()) {
             return completedFuture(Optional.empty());
         }
         String groupId = absent.group().id();

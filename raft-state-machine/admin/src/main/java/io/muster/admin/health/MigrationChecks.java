@@ -4,7 +4,6 @@ import io.muster.core.GroupSnapshot;
 import io.muster.core.limit.ShellCommand;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.migration.Adoption;
 import io.muster.core.migration.ClassicConversion;
@@ -39,7 +38,7 @@ final class MigrationChecks {
         } else if (!isClassic || !usesGateway) {
             check = check(Verdict.VERDICT_NOT_BEGUN, firstStep(group, clients, isClassic));
         } else {
-            check = clients == Clients.CLIENTS_STREAMS ? ofStreams(absent) : ofConsumers(absent, group, seen);
+            check = clients == Clients.CLIENTS_STREAMS ? ofStreams() : ofConsumers(absent, group, seen);
         }
         MigrationCheck adoption =
                 isClassic ? ofAdoption(absent, group, seen, usesGateway) : MigrationCheck.getDefaultInstance();
@@ -93,15 +92,10 @@ final class MigrationChecks {
                 : "To migrate it, restart the members one by one with a gateway as bootstrap.servers, and then with group.protocol=consumer, if their client has that.";
     }
 
-    private static MigrationCheck ofStreams(GroupSnapshot absent) {
-        return absent.context().featureLevel() < FeatureLevel.WAITING_INSTANCES
-                ? check(
-                        Verdict.VERDICT_BLOCKED,
-                        "It cannot migrate while it runs before the feature level is " + FeatureLevel.WAITING_INSTANCES
-                                + ".")
-                : check(
-                        Verdict.VERDICT_READY,
-                        "It can migrate, if its Kafka Streams version has the streams protocol: restart the instances one by one with group.protocol=streams.");
+    private static MigrationCheck ofStreams() {
+        return check(
+                Verdict.VERDICT_READY,
+                "It can migrate, if its Kafka Streams version has the streams protocol: restart the instances one by one with group.protocol=streams.");
     }
 
     private static MigrationCheck ofConsumers(GroupSnapshot absent, Description described, ObservedGroup seen) {
@@ -139,11 +133,6 @@ final class MigrationChecks {
             return check(
                     Verdict.VERDICT_NOT_APPLICABLE,
                     isEnabled || clients == Clients.CLIENTS_STREAMS ? CANNOT_ADOPT + why : "");
-        }
-        if (absent.context().featureLevel() < FeatureLevel.ADOPTION) {
-            return check(
-                    Verdict.VERDICT_BLOCKED,
-                    CANNOT_ADOPT + "the feature level is below " + FeatureLevel.ADOPTION + ".");
         }
         Optional<String> unknown = ClassicProfile.unknownAmong(
                         List.of(group.details().getAssignor()))

@@ -10,7 +10,6 @@ import io.muster.admin.call.LocalNode;
 import io.muster.admin.call.MethodTable;
 import io.muster.cluster.NodeDirectory;
 import io.muster.cluster.NodeDirectory.Node;
-import io.muster.core.message.FeatureLevel;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
@@ -68,7 +67,6 @@ public record NodeCalls(
         if (next.equals(current)) {
             return CompletableFuture.completedFuture(response(current));
         }
-        requireLevel(all);
         return requireEqualFiles(current, reachable(all))
                 .thenCompose(equal -> node.proposeNodes(next))
                 .thenApply(stored -> {
@@ -105,22 +103,6 @@ public record NodeCalls(
                     "FILES_DIFFER",
                     "the file of node " + otherId + " lists other nodes or addresses than that of node " + self.nodeId()
                             + "; make them equal first");
-        }
-    }
-
-    /** A follower may not have applied the level yet, so one replica of each shard is enough. */
-    private void requireLevel(List<NodeState> all) {
-        long raised = all.stream()
-                .flatMap(state -> state.getShardsList().stream())
-                .filter(shard -> shard.getFeatureLevel() >= FeatureLevel.NODE_DIRECTORY)
-                .map(AdminWire.ShardState::getShard)
-                .distinct()
-                .count();
-        if (raised < self.configured().shards()) {
-            throw AdminErrors.refusal(
-                    "FEATURE_LEVEL_TOO_LOW",
-                    "changing nodes needs feature level " + FeatureLevel.NODE_DIRECTORY
-                            + ": upgrade all nodes, then run 'muster cluster raise-level'");
         }
     }
 

@@ -10,7 +10,6 @@ import io.muster.admin.load.LoadAdvice.MemberLoad;
 import io.muster.admin.load.LoadAdvice.State;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.limit.ShellCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.GroupType;
@@ -255,10 +254,7 @@ final class LoadSentences {
             return ("The brokers assign by count. Muster can assign by load once it coordinates the group. " + blocked)
                     .strip();
         }
-        String level = snapshot.context().featureLevel() < FeatureLevel.LOAD_PLANS
-                ? "Assignment by load needs feature level " + FeatureLevel.LOAD_PLANS + ". "
-                : "";
-        return (blocked.isEmpty() ? "" : blocked + " ") + level + "To turn on assignment by load: "
+        return (blocked.isEmpty() ? "" : blocked + " ") + "To turn on assignment by load: "
                 + ShellCommand.of("muster groups config", snapshot.group().id())
                         .with("--set", GroupConfigs.loadBalancing(snapshot.group()) + "=true");
     }

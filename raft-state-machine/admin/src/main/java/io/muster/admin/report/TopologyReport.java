@@ -2,7 +2,6 @@ package io.muster.admin.report;
 
 import io.muster.admin.facts.Phrases;
 import io.muster.core.GroupSnapshot;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.GroupMember;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.topology.TopologyDifference;
@@ -44,11 +43,6 @@ public record TopologyReport(GroupSnapshot snapshot, TopologyOverview overview) 
                 .setPolicy(overview.policy().configValue());
         overview.current().ifPresent(topology::setCurrentVersion);
         overview.versions().forEach(entry -> topology.addVersions(version(entry)));
-        if (snapshot.context().featureLevel() < FeatureLevel.TOPOLOGY_VERSIONS) {
-            topology.addGaps(
-                    "Every changed topology is refused until muster cluster raise-level has raised the feature level to "
-                            + FeatureLevel.TOPOLOGY_VERSIONS + ".");
-        }
         return topology;
     }
 

@@ -10,12 +10,10 @@ import io.muster.admin.report.SeekReports;
 import io.muster.core.LeaderSnapshot;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.OperatorCommand.ControlSeek;
 import io.muster.core.seek.SeekPlan;
 import io.muster.core.state.Group;
-import io.muster.core.value.steering.PartitionOffsets;
 import io.muster.core.value.steering.SeekGuard;
 import io.muster.core.value.steering.SeekPosition;
 import io.muster.core.value.steering.SeekRequest;
@@ -83,14 +81,12 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
             if (request.getExecute() && latestId(group).equals(Optional.of(request.getSeekId()))) {
                 return CompletableFuture.completedFuture(report(leader));
             }
-            // Below that level the start refuses a skip, and cannot store a timeout.
-            boolean hasLevel = leader.snapshot().context().featureLevel() >= FeatureLevel.GUARDED_SEEKS;
             BrokerOperation read = new BrokerOperation.ReadOffsets(
                     "",
                     SeekArguments.scope(request, group),
                     position.timestampMillis(),
                     false,
-                    hasLevel ? position.skippedOffset() : PartitionOffsets.NONE,
+                    position.skippedOffset(),
                     searchMillis(position, timeoutMillis, left.getAsLong(), FIRST_COUNT_PERCENT),
                     false);
             return brokers.ask(group.id(), read)
@@ -100,7 +96,7 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
                                 int searchMillis =
                                         searchMillis(position, timeoutMillis, left.getAsLong(), SECOND_COUNT_PERCENT);
                                 SeekRequest seek = SeekArguments.request(
-                                        request, position, guard, hasLevel ? searchMillis : 0, offsets.partitions());
+                                        request, position, guard, searchMillis, offsets.partitions());
                                 return previewOrStart(request, seek, leader, offsets);
                             },
                             thread);

@@ -99,14 +99,14 @@ class GroupConfigCallsTest {
         "consumer.unknown, Unknown group config name",
         "consumer.session.timeout.ms=soon, Not a number",
         "consumer.session.timeout.ms=1, must be in the range",
-        "consumer.load.balancing.enable=true, needs feature level 10",
+        "consumer.start.offset=added, needs feature level 13",
         "share.auto.offset.reset=earliest, The brokers keep others",
         "streams.num.standby.replicas=2, named more than once",
         "streams.num.standby.replicas, named more than once"
     })
     void alter_withOneInvalidChange_changesNothing(String change, String message) {
         synchronized (script.story()) {
-            script.story().featureLevel(9);
+            script.story().featureLevel(12);
         }
 
         assertThatThrownBy(() -> alter("streams.num.standby.replicas=1", change))

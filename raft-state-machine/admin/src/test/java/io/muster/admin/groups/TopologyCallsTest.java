@@ -149,15 +149,6 @@ class TopologyCallsTest {
     }
 
     @Test
-    void belowLevel7_theTopologyIsShown_andChangesSayWhatToRaise() {
-        play("> level 6\n> join m1 First p1");
-
-        assertThat(describe().getVersionsCount()).isOne();
-        assertThat(describe().getGapsList()).singleElement().asString().contains("raise-level");
-        assertThatThrownBy(this::rollBack).hasMessageContainingAll("FAILED_PRECONDITION", "raise-level");
-    }
-
-    @Test
     void group_thatIsAbsentOrReset_hasNoVersion() {
         assertThatThrownBy(this::describe).hasMessageContaining("NOT_FOUND");
 

@@ -134,14 +134,6 @@ class TopologyCheckCallsTest {
     }
 
     @Test
-    void belowLevel9_checkIsAsStrictAsTheJoin_andApproveSaysWhatToRaise() {
-        play("> level 8");
-
-        assertThat(check("foo", "counts, more").getVerdict()).isEqualTo(Verdict.VERDICT_NEEDS_APPROVAL);
-        assertThatThrownBy(() -> approve("totals")).hasMessageContainingAll("FAILED_PRECONDITION", "raise-level");
-    }
-
-    @Test
     void release_thatCouldNeverJoin_isAnInvalidArgument() {
         assertThatThrownBy(() -> approve("no spaces")).hasMessageContainingAll("INVALID_ARGUMENT", "not valid");
     }

@@ -188,7 +188,7 @@ class ForeignClaimSearchTest {
 
         @Override
         public ClaimMarks claimMarks(int shard) {
-            return new ClaimMarks("own:5:current", MARKS, takesOver, true);
+            return new ClaimMarks("own:5:current", MARKS, takesOver);
         }
     }
 

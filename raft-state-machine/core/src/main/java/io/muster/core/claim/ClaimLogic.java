@@ -283,9 +283,7 @@ public final class ClaimLogic implements ClaimRules {
         } else if (phase == ClaimPhase.EXPOSED && !admit.memberId().isEmpty()) {
             // Its member will be removed, and a client gives up no partition while its commit waits.
             draft.reply(index, new Response.CommitRefused(errorWhileExposed(draft, admit.memberId()), true));
-        } else if (phase == ClaimPhase.INHERITED
-                && RoutineCommits.isRoutine(
-                        draft.group(), draft.memory(), admit, draft.context().featureLevel())) {
+        } else if (phase == ClaimPhase.INHERITED && RoutineCommits.isRoutine(draft.group(), draft.memory(), admit)) {
             admitHeld(draft, index, arrival, admit);
         } else if (phase.hasIdentity() && needsFenceFirst(draft, admit)) {
             ClaimDraft.want(draft, Wanted.FENCE);

@@ -3,7 +3,6 @@ package io.muster.core.claim;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome.Occupants;
 import io.muster.core.message.Command;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.ClaimFailures;
 import io.muster.core.state.ClaimProgress;
@@ -23,11 +22,7 @@ final class ClaimMessages {
         ClaimFailures failures = ClaimDraft.of(draft).failures();
         Occupants occupants = failures.occupants().orElse(Occupants.CONSUMERS);
         if (join instanceof StreamsHeartbeat && occupants != Occupants.OTHER_CLUSTER) {
-            return "Group " + id + " is not a streams group."
-                    + (occupants == Occupants.CLASSIC_STREAMS
-                            ? " Waiting for its classic instances to leave needs feature level "
-                                    + FeatureLevel.WAITING_INSTANCES + " of Muster."
-                            : "");
+            return "Group " + id + " is not a streams group.";
         }
         return switch (occupants) {
             case CONSUMERS ->
@@ -47,11 +42,8 @@ final class ClaimMessages {
     }
 
     private static String whyNotTried(GroupDraft draft) {
-        if (draft.group().exists()) {
-            return "classic members have joined it on the brokers while it has members in Muster.";
-        }
-        return draft.context().featureLevel() < FeatureLevel.CLASSIC_MEMBERS
-                ? "online upgrade needs feature level " + FeatureLevel.CLASSIC_MEMBERS + " of Muster."
+        return draft.group().exists()
+                ? "classic members have joined it on the brokers while it has members in Muster."
                 : "online upgrade is disabled.";
     }
 

@@ -4,7 +4,6 @@ import io.muster.core.group.PoolOffsets;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommonRecord;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.migration.Adoption;
 import io.muster.core.migration.Upgrade;
@@ -190,11 +189,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
                 && !(Adoption.isRequested(draft.group()) && Adoption.holds(draft))
                 && !awaitsTopics()
                 && ClaimDraft.of(draft).wanted() == Wanted.NOTHING) {
-            HistoryDetail expired = HistoryDetail.of(HistoryDetail.Kind.OFFSETS_EXPIRED);
-            draft.delete(
-                    draft.context().featureLevel() >= FeatureLevel.LOSS_HISTORY
-                            ? expired
-                            : HistoryDetail.of(expired.sentence()));
+            draft.delete(HistoryDetail.of(HistoryDetail.Kind.OFFSETS_EXPIRED));
         }
     }
 

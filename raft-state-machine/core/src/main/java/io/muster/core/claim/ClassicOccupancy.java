@@ -1,7 +1,6 @@
 package io.muster.core.claim;
 
 import io.muster.core.message.BrokerOutcome.Occupants;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.ClaimFailures;
 import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.GroupDraft;
@@ -24,10 +23,9 @@ final class ClassicOccupancy {
 
     private ClassicOccupancy() {}
 
-    /** Whether the brokers have just shown a classic Streams application. An older leader would end an instance that waits. */
+    /** Whether the brokers have just shown a classic Streams application. */
     static boolean isKnown(GroupDraft draft) {
-        return draft.context().featureLevel() >= FeatureLevel.WAITING_INSTANCES
-                && !ClaimPhase.of(draft).allowsJoins()
+        return !ClaimPhase.of(draft).allowsJoins()
                 && recentOccupants(draft).equals(Optional.of(Occupants.CLASSIC_STREAMS));
     }
 

@@ -2,7 +2,6 @@ package io.muster.core.claim;
 
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommonRecord;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
@@ -73,7 +72,7 @@ final class EarlyRelease {
     /** Notes the offsets on which members are served before the claim. Should that never come, their use also earns the group a restart. */
     static void storeOffsets(GroupDraft draft, OffsetsDigest offsets) {
         Claim.None state = state(draft);
-        if (draft.context().featureLevel() >= FeatureLevel.EARLY_RELEASES && !offsets.equals(state.offsets())) {
+        if (!offsets.equals(state.offsets())) {
             long restartAtMillis = draft.clock().wallMillis() + retention(draft).emptyGroupReleaseMillis();
             set(draft, new Claim.None(restartAtMillis, offsets, state.generation()));
         }
@@ -117,8 +116,7 @@ final class EarlyRelease {
     }
 
     private static boolean isEnabled(GroupDraft draft) {
-        return draft.context().featureLevel() >= FeatureLevel.EARLY_RELEASES
-                && retention(draft).emptyGroupHoldMillis() < retention(draft).emptyGroupReleaseMillis();
+        return retention(draft).emptyGroupHoldMillis() < retention(draft).emptyGroupReleaseMillis();
     }
 
     private static Retention retention(GroupDraft draft) {

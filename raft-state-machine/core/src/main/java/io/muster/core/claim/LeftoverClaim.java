@@ -4,7 +4,6 @@ import io.muster.core.message.Arrival;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.ClassicCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.GroupDraft;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +25,7 @@ final class LeftoverClaim {
 
     /** The brokers also refuse a join whose assignors do not fit the group's. So a check comes before the claim. */
     static Optional<BrokerOperation> check(GroupDraft draft, List<Arrival> arrivals) {
-        return mayBeInTheWay(draft, arrivals) && draft.context().featureLevel() >= FeatureLevel.EARLY_RELEASES
+        return mayBeInTheWay(draft, arrivals)
                 ? Optional.of(new BrokerOperation.CheckExistence(draft.clock().nowMillis(), true))
                 : Optional.empty();
     }

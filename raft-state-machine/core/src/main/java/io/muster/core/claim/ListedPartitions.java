@@ -60,7 +60,7 @@ final class ListedPartitions {
                 draft.context().config().retention().claimSessionTimeoutMillis(),
                 deferrable,
                 countsOf(names, topics.existing(names)),
-                ListedTopics.of(draft, names),
+                ClaimSubscription.of(names),
                 EarlyRelease.state(draft).generation()));
     }
 

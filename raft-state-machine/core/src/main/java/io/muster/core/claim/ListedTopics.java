@@ -2,12 +2,10 @@ package io.muster.core.claim;
 
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.ClaimListing.ClaimTopics;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.claim.ClaimSubscription;
 import io.muster.core.value.claim.ClaimSubscription.Coverage;
-import java.util.Collection;
 
 /**
  * Decides which topics the claim subscribes to, and so whose offsets the brokers keep (ADR 3). A first join names all topics that have
@@ -20,11 +18,7 @@ final class ListedTopics {
     static ClaimSubscription wanted(GroupDraft draft) {
         return draft.group().typed().isEmpty()
                 ? ClaimSubscription.NONE
-                : of(draft, draft.group().typed().consumedTopics());
-    }
-
-    static ClaimSubscription of(GroupDraft draft, Collection<String> names) {
-        return isEnabled(draft) ? ClaimSubscription.of(names) : ClaimSubscription.NONE;
+                : ClaimSubscription.of(draft.group().typed().consumedTopics());
     }
 
     static boolean areOutdated(GroupDraft draft) {
@@ -69,10 +63,6 @@ final class ListedTopics {
                 fence.subscription(),
                 fenced.coverage(),
                 isUnchanged ? before.sinceMillis() : draft.clock().nowMillis());
-    }
-
-    private static boolean isEnabled(GroupDraft draft) {
-        return draft.context().featureLevel() >= FeatureLevel.CLAIM_SUBSCRIPTIONS;
     }
 
     private static ClaimTopics known(GroupDraft draft) {

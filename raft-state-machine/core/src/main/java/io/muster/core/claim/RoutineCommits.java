@@ -3,7 +3,6 @@ package io.muster.core.claim;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response;
 import io.muster.core.state.ClaimProgress.Wanted;
 import io.muster.core.state.CommitLedger;
@@ -25,10 +24,9 @@ public final class RoutineCommits {
     public record Result(Response response, CommitLedger commits, List<TimerChange> timers) {}
 
     /** Empty if the command needs a decision. The group must have no earlier command that is unanswered. */
-    public static Optional<Result> answer(
-            Group group, LeaderMemory memory, Command command, int featureLevel, long nowMillis) {
+    public static Optional<Result> answer(Group group, LeaderMemory memory, Command command, long nowMillis) {
         if (command instanceof CommitCommand.Admit admit
-                && isRoutine(group, memory, admit, featureLevel)
+                && isRoutine(group, memory, admit)
                 && CommitValidation.validate(group, memory, admit).isEmpty()
                 && !mayUndoSeek(group, admit)) {
             CommitCommand.Admit granted = Admissions.granted(group, memory, admit);
@@ -64,10 +62,8 @@ public final class RoutineCommits {
     }
 
     /** For a valid commit, whether it may be admitted whatever the ledger holds or lacks. */
-    static boolean isRoutine(Group group, LeaderMemory memory, CommitCommand.Admit admit, int featureLevel) {
-        return featureLevel >= FeatureLevel.ROUTINE_COMMITS
-                && isAtRest(group, memory)
-                && MemberConnections.isOnlyOneOnRecord(group, memory.connections(), admit);
+    static boolean isRoutine(Group group, LeaderMemory memory, CommitCommand.Admit admit) {
+        return isAtRest(group, memory) && MemberConnections.isOnlyOneOnRecord(group, memory.connections(), admit);
     }
 
     /** Nothing waits for the ledger to change. */

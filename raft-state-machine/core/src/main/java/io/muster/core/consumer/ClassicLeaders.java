@@ -1,7 +1,6 @@
 package io.muster.core.consumer;
 
 import io.muster.core.message.ClassicCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.migration.Adoption;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.classic.ClassicProfile.Role;
@@ -16,7 +15,7 @@ final class ClassicLeaders {
 
     /** A static member inherits the lead. Nobody else takes it while another member may have been told by the brokers that it leads. */
     static Role roleAfter(GroupDraft draft, ClassicCommand.Join join) {
-        if (!areElected(draft)) {
+        if (!Adoption.holds(draft)) {
             return Role.UNKNOWN;
         }
         ConsumerMembers members = ConsumerGroup.of(draft).members();
@@ -35,7 +34,7 @@ final class ClassicLeaders {
      * request, and goes on without an assignment. Clients that are still joining ignore the request to rejoin.
      */
     static boolean mustRejoin(GroupDraft draft, ConsumerMember member) {
-        if (!areElected(draft)) {
+        if (!Adoption.holds(draft)) {
             return false;
         }
         ConsumerGroup group = ConsumerGroup.of(draft);
@@ -55,9 +54,5 @@ final class ClassicLeaders {
             draft.remember(draft.memory()
                     .withAdoption(draft.memory().adoption().withUnsyncedLeader(isSynced ? "" : member.id())));
         }
-    }
-
-    private static boolean areElected(GroupDraft draft) {
-        return draft.context().featureLevel() >= FeatureLevel.CLASSIC_LEADERS && Adoption.holds(draft);
     }
 }

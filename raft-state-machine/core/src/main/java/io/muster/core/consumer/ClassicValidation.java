@@ -3,7 +3,6 @@ package io.muster.core.consumer;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.message.ClassicCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.migration.Adoption;
 import io.muster.core.migration.Downgrade;
@@ -49,9 +48,6 @@ record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Opt
         if (!(draft.group().typed() instanceof ConsumerGroup)) {
             return inconsistent("Group " + draft.group().id() + " is not a consumer group.");
         }
-        if (draft.context().featureLevel() < FeatureLevel.CLASSIC_MEMBERS) {
-            return inconsistent("Classic members need feature level " + FeatureLevel.CLASSIC_MEMBERS + ".");
-        }
         return GroupConfigs.migrationPolicy(draft.group(), draft.context().config()) == MigrationPolicy.DISABLED
                         && !Adoption.isEnabled(draft)
                 ? inconsistent("Cannot join the consumer group " + draft.group().id()
@@ -71,8 +67,7 @@ record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Opt
     private Optional<Refused> protocolRefusal(ClassicCommand.Join join) {
         List<String> protocols = join.subscription().profile().protocols();
         ConsumerGroup group = ConsumerGroup.of(draft);
-        boolean mayDiffer = draft.context().featureLevel() >= FeatureLevel.MIXED_ASSIGNORS
-                && (Adoption.holds(draft) || !group.hasCommonProtocol())
+        boolean mayDiffer = (Adoption.holds(draft) || !group.hasCommonProtocol())
                 && !protocols.isEmpty()
                 && ClassicProfile.unknownAmong(protocols).isEmpty();
         boolean supported = join.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)

@@ -6,7 +6,6 @@ import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOperation.ReadOffsets;
 import io.muster.core.message.BrokerOperation.SetOffsets;
 import io.muster.core.message.BrokerOutcome;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.DeletedTopics;
@@ -33,8 +32,7 @@ public record LeftoverOffsets(ClaimRules claims, GroupDraft draft) implements Ow
         }
         if (!draft.group().is(GroupType.CONSUMER)
                 || draft.group().isSeeking()
-                || !draft.clock().isBefore(state().uncheckedSinceMillis() + TIMEOUT_MILLIS)
-                || draft.context().featureLevel() < FeatureLevel.SEEKS) {
+                || !draft.clock().isBefore(state().uncheckedSinceMillis() + TIMEOUT_MILLIS)) {
             offsets().abandon();
             remember(Partitions.none());
         } else if (offsets().isReady()) {

@@ -63,7 +63,7 @@ public record StallRepairs(GroupDraft draft) {
                                 || (each.stage() != Stage.OVER
                                         && Math.abs(nowMillis() - each.atMillis()) < STEP_GAP_MILLIS))
                 && LoadPlans.obstacle(group()).isEmpty()
-                && Steering.refusal(draft, "Repairing", HOLD).isEmpty();
+                && Steering.refusal(draft, HOLD).isEmpty();
     }
 
     private void begin(ConsumerMember owner, RepairStall stall) {

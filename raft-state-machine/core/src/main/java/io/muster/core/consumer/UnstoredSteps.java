@@ -2,7 +2,6 @@ package io.muster.core.consumer;
 
 import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.message.ConsumerGroupRecord.ReconciledSet;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 
@@ -19,12 +18,10 @@ record UnstoredSteps(int reconciledEpoch, boolean any, int inheritedEpoch) {
 
     /** A step never passes the assignment epoch, and that is stored before any member is told. */
     static void onLoaded(GroupDraft draft) {
-        if (draft.context().featureLevel() >= FeatureLevel.UNSTORED_STEPS) {
-            ConsumerGroup group = ConsumerGroup.of(draft);
-            UnstoredSteps steps = group.unstored();
-            draft.changeInMemory(
-                    group.withUnstored(new UnstoredSteps(steps.reconciledEpoch, steps.any, group.assignmentEpoch())));
-        }
+        ConsumerGroup group = ConsumerGroup.of(draft);
+        UnstoredSteps steps = group.unstored();
+        draft.changeInMemory(
+                group.withUnstored(new UnstoredSteps(steps.reconciledEpoch, steps.any, group.assignmentEpoch())));
     }
 
     /** See {@link ConsumerGroup#mayHaveGiven}. The start of a revocation is stored, and so is a step that stops short of the target. */
@@ -49,10 +46,7 @@ record UnstoredSteps(int reconciledEpoch, boolean any, int inheritedEpoch) {
         CurrentSet current = member.current();
         boolean changesOnlyEpoch = step.memberEpoch() > member.epoch()
                 && step.equals(current.withEpochs(step.memberEpoch(), member.epoch()));
-        return changesOnlyEpoch
-                        && takesPart(member)
-                        && current.hasReached(member.target())
-                        && draft.context().featureLevel() >= FeatureLevel.UNSTORED_STEPS
+        return changesOnlyEpoch && takesPart(member) && current.hasReached(member.target())
                 ? take(draft, member, step)
                 : member;
     }
@@ -60,9 +54,7 @@ record UnstoredSteps(int reconciledEpoch, boolean any, int inheritedEpoch) {
     /** Records all steps at once when the last member has taken its own. */
     static void storeIfReconciled(GroupDraft draft) {
         ConsumerGroup group = ConsumerGroup.of(draft);
-        // An older leader would apply the record to classic members too.
-        boolean mayStore = group.classicMembers() == 0 || draft.context().featureLevel() >= FeatureLevel.ADOPTION;
-        if (group.unstored().any && group.isReconciled() && mayStore) {
+        if (group.unstored().any && group.isReconciled()) {
             draft.emit(new ReconciledSet(group.assignmentEpoch(), group.unstored().reconciledEpoch));
         }
     }

@@ -1,7 +1,6 @@
 package io.muster.core.group;
 
 import io.muster.core.limit.ClientLimit;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.state.Group;
@@ -29,20 +28,12 @@ final class ConstraintValidation {
 
     private ConstraintValidation() {}
 
-    /** @param action as in {@code Pausing} */
-    static Optional<Refused> ofRequest(GroupDraft draft, String action, ConstraintRequest request) {
-        return ofRequest(draft, action, request, draft.group().constraints().all());
+    static Optional<Refused> ofRequest(GroupDraft draft, ConstraintRequest request) {
+        return ofRequest(draft, request, draft.group().constraints().all());
     }
 
     /** @param kept the constraints that the new one does not replace, so that a request can be repeated at a limit too */
-    private static Optional<Refused> ofRequest(
-            GroupDraft draft, String action, ConstraintRequest request, List<Constraint> kept) {
-        if (draft.context().featureLevel() < FeatureLevel.CONSTRAINTS) {
-            return Refused.because(
-                    GroupError.UNSUPPORTED_VERSION,
-                    action + " needs feature level " + FeatureLevel.CONSTRAINTS
-                            + "; finish the upgrade and run `muster cluster raise-level`.");
-        }
+    private static Optional<Refused> ofRequest(GroupDraft draft, ConstraintRequest request, List<Constraint> kept) {
         if (request.durationMillis() < 0 || request.durationMillis() > ConstraintRequest.MAX_MILLIS) {
             return invalid("The duration may be at most " + Durations.text(ConstraintRequest.MAX_MILLIS) + ".");
         }
@@ -66,7 +57,7 @@ final class ConstraintValidation {
                 .filter(other ->
                         other.kind() != Constraint.Kind.PAUSE || !other.scope().equals(pause.scope()))
                 .toList();
-        return ofRequest(draft, "Pausing", pause.request(), kept)
+        return ofRequest(draft, pause.request(), kept)
                 .or(() -> ofSize(kept, pause.scope().size()))
                 .or(() -> ofScope(group, pause.scope(), Set.of()));
     }
@@ -127,7 +118,7 @@ final class ConstraintValidation {
         List<Constraint> kept = group.constraints().all().stream()
                 .filter(other -> !other.withoutMembers(ids).isVoid())
                 .toList();
-        return ofRequest(draft, "Draining", drain.request(), kept)
+        return ofRequest(draft, drain.request(), kept)
                 .or(() -> drain.members().isEmpty() ? invalid("Name a member or a host.") : Optional.empty())
                 .or(() -> ofSelection(group, drain.members(), found))
                 .or(() -> ClientLimit.DRAIN_MEMBERS.refusal(found.size()).flatMap(ConstraintValidation::invalid))

@@ -1,7 +1,6 @@
 package io.muster.core.group;
 
 import io.muster.core.message.CommonRecord;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
@@ -56,8 +55,6 @@ public final class EpochRecords {
 
     /** Notes that a static member is back under its old member id. Nothing else would show that it keeps leaving. */
     public static void noteReturn(GroupDraft draft, String memberId) {
-        if (draft.context().featureLevel() >= FeatureLevel.REBALANCE_ENDINGS) {
-            note(draft, Reason.RETURNED, memberId, "");
-        }
+        note(draft, Reason.RETURNED, memberId, "");
     }
 }

@@ -3,7 +3,6 @@ package io.muster.core.group;
 import io.muster.core.group.MemberRemoval.EpochRaise;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommonRecord;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.InternalCommand.TimerFired;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
@@ -51,12 +50,6 @@ public final class Freezes {
     }
 
     private static Optional<Refused> refusal(GroupDraft draft, OperatorCommand.Freeze command) {
-        if (draft.context().featureLevel() < FeatureLevel.FREEZES) {
-            return Refused.because(
-                    GroupError.UNSUPPORTED_VERSION,
-                    "Freezing needs feature level " + FeatureLevel.FREEZES
-                            + "; finish the upgrade and raise the level.");
-        }
         if (command.durationMillis() < 1 || command.durationMillis() > FreezeState.MAX_MILLIS) {
             return Refused.because(
                     GroupError.INVALID_REQUEST,

@@ -1,7 +1,6 @@
 package io.muster.core.group;
 
 import io.muster.core.message.Arrival;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.GroupCommand.RemoveMembers;
 import io.muster.core.message.InternalCommand.TimerFired;
@@ -127,8 +126,7 @@ public record MemberRemoval(EpochRaise epoch, BiConsumer<GroupDraft, GroupMember
             results.add(new MemberResult(key, error));
         }
         HistoryDetail detail = leaving.values().stream()
-                .filter(member ->
-                        command.pollTimedOut() && draft.context().featureLevel() >= FeatureLevel.POLL_TIMEOUTS)
+                .filter(_ -> command.pollTimedOut())
                 .map(member -> HistoryDetail.of(
                         HistoryDetail.Kind.POLL_TIMEOUT_OVER, member.profile().rebalanceTimeoutMillis(), ""))
                 .findFirst()

@@ -2,7 +2,6 @@ package io.muster.core.group;
 
 import io.muster.core.message.CommonRecord.SessionRemainderSet;
 import io.muster.core.message.CurrentAssignment;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand.ShortenSession;
 import io.muster.core.message.InternalCommand.MemberSilent;
 import io.muster.core.message.Response;
@@ -50,8 +49,7 @@ public final class MemberTimers {
      * heartbeat intervals, so that it can reach the next leader.
      */
     public static void recordRemainder(GroupDraft draft, MemberSilent silent) {
-        if (draft.context().featureLevel() < FeatureLevel.SESSION_REMAINDERS
-                || draft.findMember(silent.memberId()).isEmpty()
+        if (draft.findMember(silent.memberId()).isEmpty()
                 || draft.arms(new TimerKey(TimerKey.Kind.SESSION, silent.memberId()))) {
             return;
         }

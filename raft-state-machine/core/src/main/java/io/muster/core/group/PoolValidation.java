@@ -1,12 +1,10 @@
 package io.muster.core.group;
 
 import io.muster.core.limit.ClientLimit;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.pool.Units;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.steering.PartitionScope;
 import io.muster.core.value.steering.Pool;
@@ -27,12 +25,6 @@ final class PoolValidation {
     /** @param work empty if the group does not exist yet */
     static Optional<Refused> ofSet(GroupDraft draft, PoolChange change, Pool pool, Optional<PoolRules.Work> work) {
         Group group = draft.group();
-        if (draft.context().featureLevel() < FeatureLevel.POOLS) {
-            return Refused.because(
-                    GroupError.UNSUPPORTED_VERSION,
-                    "Pools need feature level " + FeatureLevel.POOLS
-                            + "; finish the upgrade and run `muster cluster raise-level`.");
-        }
         return ofRule(group.pools(), change, pool)
                 .or(() -> pool.members().validate())
                 .or(() -> ofAll(group.pools().with(pool), pool))

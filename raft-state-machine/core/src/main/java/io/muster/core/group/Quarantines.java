@@ -4,7 +4,6 @@ import io.muster.core.group.MemberRemoval.EpochRaise;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.value.GroupType;
@@ -26,9 +25,7 @@ final class Quarantines {
 
     /** Those of the members, which are about to be removed, that must get no work when they return. */
     static List<? extends GroupMember> hungAmong(GroupDraft draft, List<? extends GroupMember> members, Reason reason) {
-        if (reason != Reason.REMOVED_BY_OPERATOR
-                || !draft.group().is(GroupType.CONSUMER)
-                || draft.context().featureLevel() < FeatureLevel.QUARANTINES) {
+        if (reason != Reason.REMOVED_BY_OPERATOR || !draft.group().is(GroupType.CONSUMER)) {
             return List.of();
         }
         Set<String> quarantined = draft.group().constraints().quarantined();

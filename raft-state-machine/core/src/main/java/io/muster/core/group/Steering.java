@@ -38,13 +38,9 @@ public record Steering(
         EpochRaise epoch, Consumer<GroupDraft> advanceEpochs, Function<Group, TargetParking<?>> parking) {
     private static final String TIME_WAS_UP = ": the time was up";
 
-    /**
-     * Why the group cannot take one more constraint.
-     *
-     * @param action begins the message, as in {@code Pausing}
-     */
-    public static Optional<Refused> refusal(GroupDraft draft, String action, ConstraintRequest request) {
-        return ConstraintValidation.ofRequest(draft, action, request);
+    /** Why the group cannot take one more constraint. */
+    public static Optional<Refused> refusal(GroupDraft draft, ConstraintRequest request) {
+        return ConstraintValidation.ofRequest(draft, request);
     }
 
     public Response pause(GroupDraft draft, OperatorCommand.Pause command) {

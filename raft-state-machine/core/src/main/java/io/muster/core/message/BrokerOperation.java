@@ -48,11 +48,6 @@ public sealed interface BrokerOperation {
     /** Calls the handler's method for this operation. */
     <T> T accept(Handler<T> handler);
 
-    /** The feature level that a gateway must know to execute it. */
-    default int featureLevel() {
-        return this instanceof SetOffsets ? FeatureLevel.SEEKS : FeatureLevel.FIRST;
-    }
-
     /** Whether it enters a group anew, and so may wait for the broker's initial rebalance delay. */
     default boolean isFirstJoin() {
         return this instanceof Join || this instanceof TakeOver;
@@ -169,11 +164,6 @@ public sealed interface BrokerOperation {
      */
     record CheckExistence(long askedAtMillis, boolean findsUsers) implements BrokerOperation {
         @Override
-        public int featureLevel() {
-            return findsUsers ? FeatureLevel.EARLY_RELEASES : FeatureLevel.FIRST;
-        }
-
-        @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
         }
@@ -201,11 +191,6 @@ public sealed interface BrokerOperation {
      */
     record ReadMembers(AskGateways asked, ObservedGroup observed, int maxSize, boolean adopts)
             implements BrokerOperation {
-        @Override
-        public int featureLevel() {
-            return adopts ? FeatureLevel.ADOPTION : FeatureLevel.FIRST;
-        }
-
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -242,7 +227,7 @@ public sealed interface BrokerOperation {
      * @param searchMillis how long the brokers may search for the time, or a quota may delay the count; 0 for the default
      * @param bestEffort whether only partitions that are not known to have a usable commit are wanted, with {@link PartitionOffsets#NONE}
      *     where they cannot be read. The scope must name single partitions. The time then only tells of each topic whether it has had an
-     *     older record: if not, or if the search fails, it is found at offset 0. A gateway of 0.4.0 ignores this, and checks them as for a seek
+     *     older record: if not, or if the search fails, it is found at offset 0
      */
     record ReadOffsets(
             String seekId,
@@ -261,14 +246,6 @@ public sealed interface BrokerOperation {
         /** For finding those partitions. */
         public static ReadOffsets current(PartitionScope scope, boolean bestEffort) {
             return new ReadOffsets("", scope, PartitionOffsets.NONE, false, PartitionOffsets.NONE, 0, bestEffort);
-        }
-
-        @Override
-        public int featureLevel() {
-            if (bestEffort && !seekId.isEmpty()) {
-                return FeatureLevel.START_OFFSETS;
-            }
-            return skippedOffset == PartitionOffsets.NONE ? FeatureLevel.SEEKS : FeatureLevel.GUARDED_SEEKS;
         }
 
         @Override
@@ -305,11 +282,6 @@ public sealed interface BrokerOperation {
      * {@link BrokerOutcome.Present} if the gateway cannot tell whose the open transaction is.
      */
     record FenceProducer(TransactionalProducer producer) implements BrokerOperation {
-        @Override
-        public int featureLevel() {
-            return FeatureLevel.PRODUCER_FENCES;
-        }
-
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

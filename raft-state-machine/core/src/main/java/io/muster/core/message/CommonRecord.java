@@ -66,12 +66,6 @@ public sealed interface CommonRecord extends GroupRecord {
         T on(RepairsSet record);
     }
 
-    /** Marks the records that need {@link FeatureLevel#FREEZES}. */
-    interface OfFreeze {}
-
-    /** Marks the records that need {@link FeatureLevel#CONSTRAINTS}. */
-    interface OfConstraint {}
-
     /** Calls the handler's method for this record. */
     <T> T accept(Handler<T> handler);
 
@@ -166,7 +160,7 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /** Adds a constraint on the target assignment, or replaces the one with its id. */
-    record ConstraintSet(Constraint constraint) implements CommonRecord, OfConstraint {
+    record ConstraintSet(Constraint constraint) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -174,7 +168,7 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /** The constraint with this id no longer applies. */
-    record ConstraintEnded(long id) implements CommonRecord, OfConstraint {
+    record ConstraintEnded(long id) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -182,7 +176,7 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /** Replaces the partitions or tasks that pauses keep out of a member's target. */
-    record ParkedSet(String memberId, Partitions<String> parked) implements CommonRecord, OfConstraint {
+    record ParkedSet(String memberId, Partitions<String> parked) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -230,7 +224,7 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /** Freezes the group, or replaces the terms of its freeze. */
-    record FreezeSet(FreezeState.Terms terms) implements CommonRecord, OfFreeze {
+    record FreezeSet(FreezeState.Terms terms) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -238,7 +232,7 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /** Thaws the group, and forgets its vacancies and newcomers. */
-    record FreezeEnded() implements CommonRecord, OfFreeze {
+    record FreezeEnded() implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -246,7 +240,7 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /** Keeps the target assignment of a member that has left a frozen group. */
-    record VacancySet(FreezeState.Vacancy vacancy) implements CommonRecord, OfFreeze {
+    record VacancySet(FreezeState.Vacancy vacancy) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -254,7 +248,7 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /** What this member left behind is assigned again. */
-    record VacancyClosed(String memberId) implements CommonRecord, OfFreeze {
+    record VacancyClosed(String memberId) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);
@@ -262,7 +256,7 @@ public sealed interface CommonRecord extends GroupRecord {
     }
 
     /** A member of a frozen group begins, or ceases, to wait for a vacancy. */
-    record NewcomerSet(String lastingId, boolean waits) implements CommonRecord, OfFreeze {
+    record NewcomerSet(String lastingId, boolean waits) implements CommonRecord {
         @Override
         public <T> T accept(Handler<T> handler) {
             return handler.on(this);

@@ -296,7 +296,7 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
      * The member's epoch and current assignment.
      *
      * @param heldSince all its assigned and revoking active tasks, by the member epoch at which it received them (KIP-1251); empty if
-     *     that is not known, as below {@link FeatureLevel#TASK_EPOCHS}
+     *     that is not known, as in records from below feature level 6
      */
     record CurrentSet(
             String memberId,

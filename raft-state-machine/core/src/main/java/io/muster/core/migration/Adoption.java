@@ -7,7 +7,6 @@ import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.ConsumerGroupRecord;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response.Refused;
@@ -51,7 +50,6 @@ public final class Adoption {
     /** With another policy, the group could not go back when the setting is turned off. */
     private static boolean isDefault(Group group, DecisionContext context) {
         return context.config().onlyConsumer().adoptsClassic()
-                && context.featureLevel() >= FeatureLevel.ADOPTION_BY_DEFAULT
                 && GroupConfigs.migrationPolicy(group, context.config()) == MigrationPolicy.BIDIRECTIONAL;
     }
 

@@ -8,7 +8,6 @@ import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
 import io.muster.core.message.ConsumerGroupRecord.TargetSet;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
@@ -47,8 +46,7 @@ public final class ConvertedMembers {
         EpochRecords.updateBasis(draft, subscribed);
         draft.emit(new GroupSet(group.generation(), group.generation(), 0));
 
-        boolean keepsRoles =
-                Adoption.isEnabled(draft) && draft.context().featureLevel() >= FeatureLevel.CLASSIC_LEADERS;
+        boolean keepsRoles = Adoption.isEnabled(draft);
         Set<TopicPartition> taken = new HashSet<>();
         Map<String, Partitions<UUID>> assigned = new HashMap<>();
         group.members().forEach(member -> assigned.put(member.memberId(), topics.byId(take(member.assigned(), taken))));

@@ -6,7 +6,6 @@ import io.muster.core.message.BrokerOutcome.Occupants;
 import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MigrationSet;
 import io.muster.core.message.ConsumerHeartbeat;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.ObservedGroup;
 import io.muster.core.state.GroupConfigs;
@@ -42,7 +41,6 @@ public final class Upgrade {
     public static boolean isPossible(GroupDraft draft) {
         return !draft.group().exists()
                 && draft.memory().claim().failures().occupants().equals(Optional.of(Occupants.CLASSIC_CONSUMERS))
-                && draft.context().featureLevel() >= FeatureLevel.CLASSIC_MEMBERS
                 && GroupConfigs.migrationPolicy(draft.group(), draft.context().config())
                         .allowsUpgrade();
     }

@@ -5,7 +5,6 @@ import io.muster.core.group.Steering;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
@@ -27,15 +26,7 @@ public final class SeekValidation {
     private SeekValidation() {}
 
     static Optional<Refused> refusal(GroupDraft draft, SeekRequest request) {
-        int level = FeatureLevel.of(request);
-        if (level > FeatureLevel.SEEKS && draft.context().featureLevel() < level) {
-            return Refused.because(
-                    GroupError.UNSUPPORTED_VERSION,
-                    (request.isSkip() ? "Skipping" : "A seek with expected offsets") + " needs feature level " + level
-                            + "; finish the upgrade and run `muster cluster raise-level`."
-                            + (request.isSkip() ? "" : " Until then, pause the partitions and leave out --expect."));
-        }
-        return Steering.refusal(draft, "Seeking", terms(request))
+        return Steering.refusal(draft, terms(request))
                 .or(() -> invalid(request).map(why -> new Refused(GroupError.INVALID_REQUEST, why)))
                 .or(() -> whileRunning(draft.group()));
     }

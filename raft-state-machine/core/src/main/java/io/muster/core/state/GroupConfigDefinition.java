@@ -12,23 +12,13 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
-/** One entry in the table of {@link GroupConfigs}. It can be set from the feature level {@code firstLevel} on. */
-public record GroupConfigDefinition(
-        String name, Shown shown, int firstLevel, Since since, ValueType type, OnNode<?> byDefault, Check check) {
+/** One entry in the table of {@link GroupConfigs}. */
+public record GroupConfigDefinition(String name, Shown shown, ValueType type, OnNode<?> byDefault, Check check) {
     /** When DescribeConfigs lists a config. Kafka lists its internal ones only if they are set. */
     public enum Shown {
         ALWAYS,
         IF_SET,
         IF_SET_ON_GROUP_OR_NODE
-    }
-
-    /** The first release that knows a config; 0.3 stands for earlier ones too. Keep the latest first: gateways go back in this order. */
-    public enum Since {
-        V0_7,
-        V0_6,
-        V0_5,
-        V0_4,
-        V0_3
     }
 
     /** The types of values, as Kafka names them. */
@@ -60,7 +50,7 @@ public record GroupConfigDefinition(
     }
 
     /** Gives a config its type, its default and Kafka's check of that type. Each method adds it to the table, and returns its name. */
-    record Builder(Map<String, GroupConfigDefinition> table, String name, Shown shown, int level, Since since) {
+    record Builder(Map<String, GroupConfigDefinition> table, String name, Shown shown) {
         /** The numbers that a config accepts, and Kafka's message for the others. */
         record Range(LongPredicate accepts, String message) {
             static Range of(int min, int max) {
@@ -145,7 +135,7 @@ public record GroupConfigDefinition(
         }
 
         String add(ValueType kind, OnNode<?> byDefault, Check check) {
-            table.put(name, new GroupConfigDefinition(name, shown, level, since, kind, byDefault, check));
+            table.put(name, new GroupConfigDefinition(name, shown, kind, byDefault, check));
             return name;
         }
     }

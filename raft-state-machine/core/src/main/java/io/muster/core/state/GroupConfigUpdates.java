@@ -1,9 +1,9 @@
 package io.muster.core.state;
 
+import static io.muster.core.state.GroupConfigs.CONSUMER_START_OFFSET;
 import static io.muster.core.state.GroupConfigs.STREAMS_ASSIGNOR_NAME;
 import static io.muster.core.state.GroupConfigs.STREAMS_RACK_AWARE_TAGS;
 
-import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.FeatureLevel;
@@ -57,30 +57,10 @@ public final class GroupConfigUpdates {
 
     /** Why these changes must wait for the feature level; empty if they need not. */
     public static Optional<String> validateLevel(Map<String, Optional<String>> changes, int featureLevel) {
-        return changes.entrySet().stream()
-                .filter(change -> featureLevel < levelOf(change))
-                .findFirst()
-                .map(change -> change.getKey() + " needs feature level " + levelOf(change)
+        return changes.getOrDefault(CONSUMER_START_OFFSET, Optional.empty())
+                .filter(value -> featureLevel < FeatureLevel.ADDED_PARTITIONS
+                        && value.trim().equalsIgnoreCase(StartPolicy.ADDED.configValue()))
+                .map(_ -> CONSUMER_START_OFFSET + " needs feature level " + FeatureLevel.ADDED_PARTITIONS
                         + "; finish the upgrade and run `muster cluster raise-level`.");
-    }
-
-    private static int levelOf(Map.Entry<String, Optional<String>> change) {
-        return change.getValue()
-                .flatMap(value -> change.getKey().equals(GroupConfigs.CONSUMER_START_OFFSET)
-                                && value.trim().equalsIgnoreCase(StartPolicy.ADDED.configValue())
-                        ? Optional.of(FeatureLevel.ADDED_PARTITIONS)
-                        : GroupConfigs.find(change.getKey()).map(GroupConfigDefinition::firstLevel))
-                .orElse(0);
-    }
-
-    /** Refuses an assignor's alias while a node that does not know it could lead the group. */
-    public static Optional<String> validateAlias(Map<String, Optional<String>> changes, DecisionContext context) {
-        return changes.getOrDefault(STREAMS_ASSIGNOR_NAME, Optional.empty())
-                .map(String::trim)
-                .filter(name -> context.featureLevel() < FeatureLevel.ASSIGNOR_ALIASES
-                        && !TaskAssignors.of(context.config()).names().contains(name))
-                .map(name -> STREAMS_ASSIGNOR_NAME + " '" + name + "' needs feature level "
-                        + FeatureLevel.ASSIGNOR_ALIASES + ". Until then, use its other name, "
-                        + TaskAssignors.of(context.config()).chosen(name).name() + ".");
     }
 }

@@ -3,11 +3,6 @@ package io.muster.core.state;
 import static io.muster.core.state.GroupConfigDefinition.Shown.ALWAYS;
 import static io.muster.core.state.GroupConfigDefinition.Shown.IF_SET;
 import static io.muster.core.state.GroupConfigDefinition.Shown.IF_SET_ON_GROUP_OR_NODE;
-import static io.muster.core.state.GroupConfigDefinition.Since.V0_3;
-import static io.muster.core.state.GroupConfigDefinition.Since.V0_4;
-import static io.muster.core.state.GroupConfigDefinition.Since.V0_5;
-import static io.muster.core.state.GroupConfigDefinition.Since.V0_6;
-import static io.muster.core.state.GroupConfigDefinition.Since.V0_7;
 import static io.muster.core.state.GroupConfigDefinition.ValueType.INT;
 import static io.muster.core.state.GroupConfigDefinition.ValueType.LONG;
 
@@ -16,7 +11,6 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.state.GroupConfigDefinition.Builder.Range;
 import io.muster.core.state.GroupConfigDefinition.Shown;
-import io.muster.core.state.GroupConfigDefinition.Since;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.classic.MigrationPolicy;
@@ -42,12 +36,11 @@ public final class GroupConfigs {
     private static final Map<String, GroupConfigDefinition> TABLE = new HashMap<>();
 
     private static final CoordinatorConfig UNCONFIGURED = CoordinatorConfig.defaults("");
-    private static final int ANY_LEVEL = 0;
 
     /** Leaves a heartbeat interval of one second, after the time that a client needs to reconnect. */
     private static final int MIN_DISCONNECT_GRACE_MILLIS = 3_000;
 
-    public static final String CONSUMER_SESSION_TIMEOUT = define("consumer.session.timeout.ms", ALWAYS, ANY_LEVEL, V0_3)
+    public static final String CONSUMER_SESSION_TIMEOUT = define("consumer.session.timeout.ms", ALWAYS)
             .number(
                     INT,
                     (node, type) -> node.of(type).sessionTimeoutMillis(),
@@ -58,8 +51,7 @@ public final class GroupConfigs {
     public static final String STREAMS_SESSION_TIMEOUT =
             defineLike("streams.session.timeout.ms", CONSUMER_SESSION_TIMEOUT);
 
-    public static final String CONSUMER_HEARTBEAT_INTERVAL = define(
-                    "consumer.heartbeat.interval.ms", ALWAYS, ANY_LEVEL, V0_3)
+    public static final String CONSUMER_HEARTBEAT_INTERVAL = define("consumer.heartbeat.interval.ms", ALWAYS)
             .number(
                     INT,
                     (node, type) -> node.of(type).heartbeatIntervalMillis(),
@@ -70,8 +62,7 @@ public final class GroupConfigs {
     public static final String STREAMS_HEARTBEAT_INTERVAL =
             defineLike("streams.heartbeat.interval.ms", CONSUMER_HEARTBEAT_INTERVAL);
 
-    public static final String CONSUMER_ASSIGNMENT_INTERVAL = define(
-                    "consumer.assignment.interval.ms", ALWAYS, ANY_LEVEL, V0_3)
+    public static final String CONSUMER_ASSIGNMENT_INTERVAL = define("consumer.assignment.interval.ms", ALWAYS)
             .number(
                     INT,
                     (node, type) -> node.of(type).assignmentIntervalMillis(),
@@ -81,13 +72,12 @@ public final class GroupConfigs {
             defineLike("streams.assignment.interval.ms", CONSUMER_ASSIGNMENT_INTERVAL);
 
     public static final String CONSUMER_ASSIGNOR_OFFLOAD =
-            define("consumer.assignor.offload.enable", IF_SET, ANY_LEVEL, V0_3).flag((node, type) -> true);
+            define("consumer.assignor.offload.enable", IF_SET).flag((node, type) -> true);
     public static final String STREAMS_ASSIGNOR_OFFLOAD =
             defineLike("streams.assignor.offload.enable", CONSUMER_ASSIGNOR_OFFLOAD);
 
     /** Muster's own: Kafka waits for the end of the session. 0 turns it off. */
-    public static final String CONSUMER_DISCONNECT_GRACE = define(
-                    "consumer.disconnect.grace.ms", IF_SET, FeatureLevel.GRACE_TIMES, V0_3)
+    public static final String CONSUMER_DISCONNECT_GRACE = define("consumer.disconnect.grace.ms", IF_SET)
             .number(
                     INT,
                     (node, type) -> 0,
@@ -101,34 +91,31 @@ public final class GroupConfigs {
 
     /** Muster's own: how long records may wait without a commit in a healthy group. 0 leaves that to the node. */
     public static final String CONSUMER_STUCK_AFTER =
-            define("consumer.stuck.after.ms", IF_SET, ANY_LEVEL, V0_4).number(INT, (node, type) -> 0, 0);
+            define("consumer.stuck.after.ms", IF_SET).number(INT, (node, type) -> 0, 0);
 
     public static final String STREAMS_STUCK_AFTER = defineLike("streams.stuck.after.ms", CONSUMER_STUCK_AFTER);
 
     /** Muster's own: whether a stalled partition is taken from its member (ADR 37). */
-    public static final String CONSUMER_STUCK_ACTION = define(
-                    "consumer.stuck.action", IF_SET, FeatureLevel.REPAIRS, V0_7)
-            .choice(StuckAction.values(), (node, type) -> StuckAction.REPORT);
+    public static final String CONSUMER_STUCK_ACTION =
+            define("consumer.stuck.action", IF_SET).choice(StuckAction.values(), (node, type) -> StuckAction.REPORT);
 
     /** Muster's own: whether the open transaction of a removed member is aborted. */
-    public static final String CONSUMER_FENCE_PRODUCERS = define(
-                    "consumer.fence.producers.enable", IF_SET, FeatureLevel.PRODUCER_FENCES, V0_4)
-            .flag((node, type) -> false);
+    public static final String CONSUMER_FENCE_PRODUCERS =
+            define("consumer.fence.producers.enable", IF_SET).flag((node, type) -> false);
 
     public static final String STREAMS_FENCE_PRODUCERS =
             defineLike("streams.fence.producers.enable", CONSUMER_FENCE_PRODUCERS);
 
     /** Muster's own: whether members may be told a shorter heartbeat interval than the configured one (ADR 28). */
-    public static final String CONSUMER_SHORT_HEARTBEATS = define(
-                    "consumer.short.heartbeats.enable", IF_SET, FeatureLevel.SHORT_HEARTBEAT_CONFIGS, V0_5)
-            .flag((node, type) -> true);
+    public static final String CONSUMER_SHORT_HEARTBEATS =
+            define("consumer.short.heartbeats.enable", IF_SET).flag((node, type) -> true);
 
     public static final String STREAMS_SHORT_HEARTBEATS =
             defineLike("streams.short.heartbeats.enable", CONSUMER_SHORT_HEARTBEATS);
 
     /** Muster's own: whether partitions are assigned by their load (ADR 31). */
     public static final String CONSUMER_LOAD_BALANCING = define(
-                    "consumer.load.balancing.enable", IF_SET_ON_GROUP_OR_NODE, FeatureLevel.LOAD_PLANS, V0_5)
+                    "consumer.load.balancing.enable", IF_SET_ON_GROUP_OR_NODE)
             .flag((node, type) -> type == GroupType.CONSUMER
                     ? node.loadBalancing().consumer()
                     : node.loadBalancing().streams());
@@ -136,54 +123,47 @@ public final class GroupConfigs {
     public static final String STREAMS_LOAD_BALANCING =
             defineLike("streams.load.balancing.enable", CONSUMER_LOAD_BALANCING);
 
-    /** Muster's own: how busy the members that a group needs may be. It changes only advice, so it needs no feature level. */
-    public static final String CONSUMER_LOAD_TARGET = define("consumer.load.target.percent", IF_SET, ANY_LEVEL, V0_6)
+    /** Muster's own: how busy the members that a group needs may be. */
+    public static final String CONSUMER_LOAD_TARGET = define("consumer.load.target.percent", IF_SET)
             .number(INT, (node, type) -> 80, 10, (node, type) -> Range.of(10, 100));
 
     public static final String STREAMS_LOAD_TARGET = defineLike("streams.load.target.percent", CONSUMER_LOAD_TARGET);
 
     /** Muster's own: whether the members needed may be fewer than the group has, although no known capacity supports that. */
-    public static final String CONSUMER_LOAD_TRIALS = define(
-                    "consumer.load.trials.enable", IF_SET, FeatureLevel.LOAD_TRIALS, V0_7)
-            .flag((node, type) -> false);
+    public static final String CONSUMER_LOAD_TRIALS =
+            define("consumer.load.trials.enable", IF_SET).flag((node, type) -> false);
 
     public static final String STREAMS_LOAD_TRIALS = defineLike("streams.load.trials.enable", CONSUMER_LOAD_TRIALS);
 
     /** Muster's own: Kafka has the policy as a broker config only. */
-    public static final String CONSUMER_MIGRATION_POLICY = define("consumer.migration.policy", IF_SET, ANY_LEVEL, V0_3)
+    public static final String CONSUMER_MIGRATION_POLICY = define("consumer.migration.policy", IF_SET)
             .choice(
                     MigrationPolicy.values(),
                     (node, type) -> node.onlyConsumer().migrationPolicy());
 
     /** Muster's own: whether it coordinates the group even if all members use the classic protocol (ADR 34). */
-    public static final String CONSUMER_ADOPT_CLASSIC = define(
-                    "consumer.adopt.classic.enable", IF_SET_ON_GROUP_OR_NODE, FeatureLevel.ADOPTION, V0_6)
+    public static final String CONSUMER_ADOPT_CLASSIC = define("consumer.adopt.classic.enable", IF_SET_ON_GROUP_OR_NODE)
             .flag((node, type) -> node.onlyConsumer().adoptsClassic());
 
     /** Muster's own: to which partitions it gives a usable committed offset, and where a new subscription starts (ADR 35). */
-    public static final String CONSUMER_START_OFFSET = define(
-                    "consumer.start.offset", IF_SET_ON_GROUP_OR_NODE, FeatureLevel.START_OFFSETS, V0_6)
+    public static final String CONSUMER_START_OFFSET = define("consumer.start.offset", IF_SET_ON_GROUP_OR_NODE)
             .choice(StartPolicy.values(), (node, type) -> node.onlyConsumer().startPolicy());
 
-    public static final String STREAMS_INITIAL_REBALANCE_DELAY = define(
-                    "streams.initial.rebalance.delay.ms", ALWAYS, ANY_LEVEL, V0_3)
+    public static final String STREAMS_INITIAL_REBALANCE_DELAY = define("streams.initial.rebalance.delay.ms", ALWAYS)
             .number(INT, (node, type) -> node.onlyStreams().initialRebalanceDelayMillis(), 0);
 
-    public static final String STREAMS_NUM_STANDBY_REPLICAS = define(
-                    "streams.num.standby.replicas", ALWAYS, ANY_LEVEL, V0_3)
+    public static final String STREAMS_NUM_STANDBY_REPLICAS = define("streams.num.standby.replicas", ALWAYS)
             .number(
                     INT,
                     (node, type) -> node.onlyStreams().numStandbyReplicas(),
                     0,
                     (node, type) -> Range.atMost(node.onlyStreams().maxStandbyReplicas()));
 
-    public static final String STREAMS_NUM_WARMUP_REPLICAS = define(
-                    "streams.num.warmup.replicas", IF_SET, ANY_LEVEL, V0_3)
+    public static final String STREAMS_NUM_WARMUP_REPLICAS = define("streams.num.warmup.replicas", IF_SET)
             .number(INT, (node, type) -> 2, 0, (node, type) -> Range.atMost(20));
 
     /** The lower bound is Kafka's, unless the node's default is below it. */
-    public static final String STREAMS_TASK_OFFSET_INTERVAL = define(
-                    "streams.task.offset.interval.ms", IF_SET, ANY_LEVEL, V0_3)
+    public static final String STREAMS_TASK_OFFSET_INTERVAL = define("streams.task.offset.interval.ms", IF_SET)
             .number(
                     INT,
                     (node, type) -> node.onlyStreams().taskOffsetIntervalMillis(),
@@ -191,33 +171,29 @@ public final class GroupConfigs {
                     (node, type) ->
                             Range.atLeast(Math.min(15_000, node.onlyStreams().taskOffsetIntervalMillis())));
 
-    public static final String STREAMS_ACCEPTABLE_RECOVERY_LAG = define(
-                    "streams.acceptable.recovery.lag", IF_SET, ANY_LEVEL, V0_3)
+    public static final String STREAMS_ACCEPTABLE_RECOVERY_LAG = define("streams.acceptable.recovery.lag", IF_SET)
             .number(LONG, (node, type) -> node.onlyStreams().acceptableRecoveryLag(), 0);
 
-    public static final String STREAMS_ASSIGNOR_NAME = define("streams.assignor.name", ALWAYS, ANY_LEVEL, V0_3)
+    public static final String STREAMS_ASSIGNOR_NAME = define("streams.assignor.name", ALWAYS)
             .taskAssignor((node, type) -> TaskAssignors.of(node).standard().name());
 
-    public static final String STREAMS_RACK_AWARE_TAGS = define(
-                    "streams.rack.aware.assignment.tags", ALWAYS, ANY_LEVEL, V0_3)
-            .tagKeys((node, type) -> "");
+    public static final String STREAMS_RACK_AWARE_TAGS =
+            define("streams.rack.aware.assignment.tags", ALWAYS).tagKeys((node, type) -> "");
 
     /** Muster's own: Kafka refuses every changed topology. */
-    public static final String STREAMS_TOPOLOGY_UPDATE_POLICY = define(
-                    "streams.topology.update.policy", IF_SET, ANY_LEVEL, V0_3)
+    public static final String STREAMS_TOPOLOGY_UPDATE_POLICY = define("streams.topology.update.policy", IF_SET)
             .choice(TopologyPolicy.values(), (node, type) -> node.onlyStreams().topologyPolicy());
 
     private GroupConfigs() {}
 
-    private static GroupConfigDefinition.Builder define(String name, Shown shown, int firstLevel, Since since) {
-        return new GroupConfigDefinition.Builder(TABLE, name, shown, firstLevel, since);
+    private static GroupConfigDefinition.Builder define(String name, Shown shown) {
+        return new GroupConfigDefinition.Builder(TABLE, name, shown);
     }
 
     /** Defines the same config for the other group type. */
     private static String defineLike(String name, String otherName) {
         GroupConfigDefinition other = get(otherName);
-        return define(name, other.shown(), other.firstLevel(), other.since())
-                .add(other.type(), other.byDefault(), other.check());
+        return define(name, other.shown()).add(other.type(), other.byDefault(), other.check());
     }
 
     public static Optional<GroupConfigDefinition> find(String name) {
@@ -303,10 +279,8 @@ public final class GroupConfigs {
     }
 
     /** Whether the sender may be told a short interval now. An older gateway names 1 s as librdkafka's shortest, which is not safe. */
-    public static boolean allowsShortInterval(
-            Group group, MemberHeartbeat heartbeat, CoordinatorConfig config, int featureLevel) {
+    public static boolean allowsShortInterval(Group group, MemberHeartbeat heartbeat, CoordinatorConfig config) {
         return heartbeat.delivery().minIntervalMillis() == MemberHeartbeat.Delivery.SHORTEST
-                && featureLevel >= FeatureLevel.SHORT_HEARTBEATS
                 && shortensHeartbeats(group, heartbeat.groupType(), config);
     }
 
@@ -325,10 +299,9 @@ public final class GroupConfigs {
         return nameFor(type, CONSUMER_LOAD_BALANCING, STREAMS_LOAD_BALANCING);
     }
 
-    /** Whether the group's own config, or else the node's default, turns assignment by load on, and the feature level allows it. */
+    /** Whether the group's own config, or else the node's default, turns assignment by load on. */
     public static boolean balancesLoad(Group group, DecisionContext context) {
-        return context.featureLevel() >= FeatureLevel.LOAD_PLANS
-                && Boolean.parseBoolean(text(group, loadBalancing(group), context.config()));
+        return Boolean.parseBoolean(text(group, loadBalancing(group), context.config()));
     }
 
     /** The share of its capacity that a member should use, from 0.1 to 1. */
@@ -396,9 +369,9 @@ public final class GroupConfigs {
                 .orElse(config.onlyStreams().topologyPolicy());
     }
 
-    /** The group's own policy, or the cluster's; {@code CLIENT} unless it is a consumer group and the feature level allows more. */
+    /** The group's own policy, or the cluster's; {@code CLIENT} unless it is a consumer group and the feature level allows its policy. */
     public static StartPolicy startPolicy(Group group, DecisionContext context) {
-        if (!group.is(GroupType.CONSUMER) || context.featureLevel() < FeatureLevel.START_OFFSETS) {
+        if (!group.is(GroupType.CONSUMER)) {
             return StartPolicy.CLIENT;
         }
         StartPolicy policy = ownChoice(group, CONSUMER_START_OFFSET, StartPolicy.values())

@@ -100,7 +100,7 @@ public final class GroupDraft {
 
     /** See {@link GroupConfigs#allowsShortInterval}. */
     public boolean allowsShortInterval(MemberHeartbeat heartbeat) {
-        return GroupConfigs.allowsShortInterval(group, heartbeat, context.config(), context.featureLevel());
+        return GroupConfigs.allowsShortInterval(group, heartbeat, context.config());
     }
 
     public void emit(GroupRecord record) {
@@ -211,7 +211,6 @@ public final class GroupDraft {
 
     public void history(HistoryEntry.Reason reason, String memberId, HistoryDetail detail) {
         long sequence = group.history().nextSequence();
-        Ending ending = context.featureLevel() < FeatureLevel.REBALANCE_ENDINGS ? Ending.NOT_RECORDED : Ending.OPEN;
         HistoryEntry entry = new HistoryEntry(
                 sequence,
                 clock.wallMillis(),
@@ -219,10 +218,9 @@ public final class GroupDraft {
                 reason,
                 memberId,
                 detail.truncated(),
-                ending,
+                Ending.OPEN,
                 group.history().last().flatMap(HistoryEntry::openRebalance));
-        emit(new CommonRecord.HistoryAppended(
-                context.featureLevel() < FeatureLevel.TYPED_HISTORY ? entry.untyped() : entry));
+        emit(new CommonRecord.HistoryAppended(entry));
     }
 
     /** Adds the ending to the last history entry if this decision has left the group stable or empty. It never causes a write by itself. */

@@ -1,8 +1,6 @@
 package io.muster.core.state;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.FeatureLevel;
-import io.muster.core.value.topic.PartitionRacks;
 import io.muster.core.value.topic.TopicCatalogue;
 import io.muster.core.value.topic.TopicInfo;
 import java.util.Collection;
@@ -16,17 +14,14 @@ import java.util.UUID;
 /**
  * A group's view of the topics: the catalogue, falling back to the group's stored topic basis. A topic in neither is unknown, which is
  * not the same as absent. Racks fall back in the same way.
- *
- * @param withRacks whether to include racks; false until all nodes can store them
  */
-public record KnownTopics(TopicCatalogue catalogue, SortedMap<String, TopicInfo> basis, boolean withRacks) {
+public record KnownTopics(TopicCatalogue catalogue, SortedMap<String, TopicInfo> basis) {
     public static KnownTopics of(GroupDraft draft) {
         return of(draft.group(), draft.context());
     }
 
     public static KnownTopics of(Group group, DecisionContext context) {
-        return new KnownTopics(
-                context.topics(), group.topicBasis(), context.featureLevel() >= FeatureLevel.PARTITION_RACKS);
+        return new KnownTopics(context.topics(), group.topicBasis());
     }
 
     public Optional<TopicInfo> find(String name) {
@@ -34,10 +29,7 @@ public record KnownTopics(TopicCatalogue catalogue, SortedMap<String, TopicInfo>
         if (!catalogue.knows(name)) {
             return Optional.ofNullable(before);
         }
-        return catalogue
-                .find(name)
-                .map(topic -> withRacks ? topic : topic.withRacks(PartitionRacks.UNKNOWN))
-                .map(topic -> before == null ? topic : topic.orRacksOf(before));
+        return catalogue.find(name).map(topic -> before == null ? topic : topic.orRacksOf(before));
     }
 
     /** The topic's partition count; 0 if it is absent or unknown. Cheaper than {@link #find}. */

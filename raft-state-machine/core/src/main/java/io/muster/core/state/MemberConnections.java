@@ -5,7 +5,6 @@ import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommonRecord;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.MemberRequest;
@@ -86,7 +85,7 @@ public final class MemberConnections {
 
     /** Writes the connection of an accepted request to the log, unless it is there, so that the next leader knows it too. */
     public static void record(GroupDraft draft, MemberRequest request) {
-        if (!request.connection().isKnown() || draft.context().featureLevel() < FeatureLevel.COMMIT_CONNECTIONS) {
+        if (!request.connection().isKnown()) {
             return;
         }
         for (ConnectionUse use : RequestUses.of(draft.group().typed(), request).own()) {
@@ -104,8 +103,7 @@ public final class MemberConnections {
      * that as a connection of the empty member id.
      */
     public static void setUnrecordedCommits(GroupDraft draft, boolean possible) {
-        if (possible != hasUnrecordedCommits(draft.group())
-                && draft.context().featureLevel() >= FeatureLevel.ROUTINE_COMMITS) {
+        if (possible != hasUnrecordedCommits(draft.group())) {
             RecordedConnection any = new RecordedConnection(
                     possible ? "any" : "", draft.context().time());
             draft.emit(new CommonRecord.CommitConnectionSet(

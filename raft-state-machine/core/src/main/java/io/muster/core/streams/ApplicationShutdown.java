@@ -1,7 +1,6 @@
 package io.muster.core.streams;
 
 import io.muster.core.group.MemberTimers;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsGroupRecord.ShutdownExemptionSet;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.pool.Sides;
@@ -94,7 +93,7 @@ final class ApplicationShutdown {
             if (!isRequested(group) || !group.members().exempt().isEmpty()) {
                 request(draft, join.memberId());
             }
-        } else if (isRequested(group) && draft.context().featureLevel() >= FeatureLevel.SHUTDOWN_EXEMPTIONS) {
+        } else if (isRequested(group)) {
             draft.emit(new ShutdownExemptionSet(join.memberId(), true));
         }
     }

@@ -3,7 +3,6 @@ package io.muster.core.streams;
 import io.muster.core.group.PatternLookups;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.TopicPattern;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
@@ -45,18 +44,12 @@ final class SourcePatterns {
 
     private SourcePatterns() {}
 
-    /** Refuses the patterns of a joining member's topology if they are invalid or too many, or cannot be stored yet. */
+    /** Refuses the patterns of a joining member's topology if they are invalid or too many. */
     static Optional<Refused> refusal(GroupDraft draft, Topology sent) {
         Topologies known = StreamsGroup.of(draft).topologies();
         SortedSet<String> added = sent.sourcePatterns();
         if (added.isEmpty()) {
             return Optional.empty();
-        }
-        if (draft.context().featureLevel() < FeatureLevel.SOURCE_PATTERNS) {
-            return Refused.because(
-                    GroupError.INVALID_REQUEST,
-                    "Regular expressions for source topics need feature level " + FeatureLevel.SOURCE_PATTERNS
-                            + " of Muster; raise it with `muster cluster raise-level`.");
         }
         SortedSet<String> inUse = known.patterns();
         added.removeAll(inUse);

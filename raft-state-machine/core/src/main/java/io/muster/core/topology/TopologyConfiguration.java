@@ -94,7 +94,7 @@ public final class TopologyConfiguration {
             return new Outcome(now.configured(), now.configured());
         }
         ConfiguredTopology tooLarge = ConfiguredTopology.tooLarge(topology, excess.get());
-        Fit before = fit(topology, new KnownTopics(TopicCatalogue.EMPTY, topics.basis(), topics.withRacks()));
+        Fit before = fit(topology, new KnownTopics(TopicCatalogue.EMPTY, topics.basis()));
         return new Outcome(tooLarge, now.volume().isWithin(before.volume()) ? now.configured() : tooLarge);
     }
 

@@ -1,14 +1,12 @@
 package io.muster.core.versions;
 
 import io.muster.core.group.MemberRemoval.EpochRaise;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response;
 import io.muster.core.message.StreamsGroupRecord.TopologyVersionForgotten;
 import io.muster.core.message.StreamsGroupRecord.TopologyVersionSet;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.topology.CanonicalTopology;
 import io.muster.core.topology.TopologyVersions;
-import io.muster.core.value.GroupError;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.Topology.Subtopology;
 import io.muster.core.value.topology.TopologyVersion;
@@ -27,13 +25,8 @@ public final class DescribedVersions {
     /** Numbers the topology if it is new, and approves it. */
     public static void approve(GroupDraft draft, int index, Topology expected, EpochRaise epoch) {
         VersionedGroup group = VersionedGroup.of(draft);
-        Optional<Response.Refused> refusal = draft.context().featureLevel() < FeatureLevel.DESCRIBED_VERSIONS
-                ? Response.Refused.because(
-                        GroupError.UNSUPPORTED_VERSION,
-                        "Approving a description needs feature level " + FeatureLevel.DESCRIBED_VERSIONS
-                                + "; raise it with `muster cluster raise-level`.")
-                : TopologyRollbacks.commandRefusal(
-                        draft, group.topology().map(Topology::epoch).orElse(TopologyVersion.NONE));
+        Optional<Response.Refused> refusal = TopologyRollbacks.commandRefusal(
+                draft, group.topology().map(Topology::epoch).orElse(TopologyVersion.NONE));
         if (refusal.isPresent()) {
             draft.reply(index, refusal.get());
             return;

@@ -1,13 +1,11 @@
 package io.muster.core.versions;
 
 import io.muster.core.message.BrokerQuestion.CheckTopics;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsCommand.UnreadRecordsCounted;
 import io.muster.core.message.StreamsGroupRecord.TopologyVersionSet;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.KnownTopics;
 import io.muster.core.value.topology.TopicFacts;
-import io.muster.core.value.topology.TopicQuestions;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.TopologyPolicy;
 import io.muster.core.value.topology.TopologyVersion;
@@ -57,12 +55,12 @@ public final class TopicReports {
                 number,
                 isWritten ? TopicReport.WHILE_WRITTEN : draft.group().history().nextSequence(),
                 verdict.toCount(),
-                storesFacts(draft) ? verdict.questions() : TopicQuestions.NONE);
+                verdict.questions());
     }
 
     /** Of the reports for several threads that join together, the first is enough. */
     public static void onReport(GroupDraft draft, UnreadRecordsCounted counted) {
-        TopicFacts facts = storesFacts(draft) ? counted.facts() : TopicFacts.NONE;
+        TopicFacts facts = counted.facts();
         boolean isRepeated = validFacts(draft, counted.version(), counted.historySequence())
                 .filter(known -> known.fingerprint() == facts.fingerprint())
                 .isPresent();
@@ -82,9 +80,5 @@ public final class TopicReports {
                 .filter(report -> report.historySequence() == historySequence
                         && !draft.clock().hasPassedSince(report.countedAtMillis(), LIFETIME_MILLIS))
                 .map(TopicReport::facts);
-    }
-
-    private static boolean storesFacts(GroupDraft draft) {
-        return draft.context().featureLevel() >= FeatureLevel.TOPIC_FACTS;
     }
 }

@@ -1,6 +1,5 @@
 package io.muster.core.versions;
 
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response.StreamsStatus;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.state.KnownTopics;
@@ -34,7 +33,7 @@ record TopologyObstacles(ConfiguredTopology configured, TopicFacts facts) {
                         count == 0
                                 ? new TopicCatalogue.Absent()
                                 : new TopicCatalogue.Present(new TopicInfo(name, NO_ID, count))));
-        KnownTopics known = new KnownTopics(new TopicCatalogue(topics), Collections.emptySortedMap(), false);
+        KnownTopics known = new KnownTopics(new TopicCatalogue(topics), Collections.emptySortedMap());
         return new TopologyObstacles(TopologyConfiguration.configure(next, known), facts);
     }
 
@@ -59,8 +58,7 @@ record TopologyObstacles(ConfiguredTopology configured, TopicFacts facts) {
                     Verdict.NEEDS_APPROVAL,
                     "Muster could not check whether "
                             + HistoryMessages.abbreviated(configured.missing().keySet())
-                            + " can be created, which needs upgraded gateways and feature level "
-                            + FeatureLevel.TOPIC_FACTS);
+                            + " can be created");
         }
         String error = facts.creationError().get();
         return error.isEmpty()

@@ -113,7 +113,7 @@ public final class TopologyOverview {
 
     private TopologyDifference difference(TopologyVersion earlier, TopologyVersion later) {
         if (earlier.state() == State.CURRENT && later.state() != State.CURRENT) {
-            KnownTopics stored = new KnownTopics(TopicCatalogue.EMPTY, group.topicBasis(), false);
+            KnownTopics stored = new KnownTopics(TopicCatalogue.EMPTY, group.topicBasis());
             return TopicReports.verdict(streams, policy, stored, later.topology())
                     .difference();
         }

@@ -1,7 +1,6 @@
 package io.muster.core.versions;
 
 import io.muster.core.group.MemberRemoval.EpochRaise;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.state.GroupConfigs;
@@ -140,9 +139,6 @@ public final class TopologyRollbacks {
     /** Why an operator cannot approve this version or roll back to it, whatever its state. */
     static Optional<Refused> commandRefusal(GroupDraft draft, int number) {
         VersionedGroup group = VersionedGroup.of(draft);
-        if (draft.context().featureLevel() < FeatureLevel.TOPOLOGY_VERSIONS) {
-            return Refused.because(GroupError.UNSUPPORTED_VERSION, VersionMessages.NEEDS_LEVEL);
-        }
         if (!group.takesVersions()) {
             return Refused.because(
                     GroupError.INVALID_REQUEST,

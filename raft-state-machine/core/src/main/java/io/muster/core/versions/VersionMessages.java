@@ -2,7 +2,6 @@ package io.muster.core.versions;
 
 import io.muster.core.limit.ClientText;
 import io.muster.core.limit.ShellCommand;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.topology.TopologyComparison;
 import io.muster.core.topology.TopologyDifference;
@@ -17,9 +16,6 @@ import java.util.stream.Collectors;
 
 /** The refusals and history entries about topology versions. */
 public final class VersionMessages {
-    public static final String NEEDS_LEVEL = "Muster numbers changed topologies from feature level "
-            + FeatureLevel.TOPOLOGY_VERSIONS + "; raise it with `muster cluster raise-level`.";
-
     private static final int MAX_CLAUSES = 8;
 
     /** Three such lists leave room for the command in a client's error message. */

@@ -1,7 +1,6 @@
 package io.muster.core.versions;
 
 import io.muster.core.message.Arrival;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.StreamsGroupRecord.TopologySet;
 import io.muster.core.message.StreamsHeartbeat;
@@ -30,10 +29,7 @@ public final class VersionRules implements TopologyRules {
     public static boolean appliesTo(GroupDraft draft, StreamsHeartbeat heartbeat) {
         Topology sent = heartbeat.topology();
         VersionedGroup group = VersionedGroup.of(draft);
-        return sent != null
-                && sent.epoch() == 0
-                && draft.context().featureLevel() >= FeatureLevel.TOPOLOGY_VERSIONS
-                && group.takesVersions();
+        return sent != null && sent.epoch() == 0 && group.takesVersions();
     }
 
     /**

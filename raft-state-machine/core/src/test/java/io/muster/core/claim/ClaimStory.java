@@ -41,7 +41,6 @@ final class ClaimStory {
     private Group group = Group.absent("g");
     private ShardTime time = ShardTime.NONE;
     private LeaderMemory memory = LeaderMemory.UNKNOWN;
-    private int featureLevel = FeatureLevel.SUPPORTED;
     private CoordinatorConfig config = CoordinatorConfig.defaults("blue");
     private Decision last = step(draft -> {});
     private long nowMillis = 1_000;
@@ -67,10 +66,6 @@ final class ClaimStory {
         return last.effects().stream()
                 .map(effect -> ((Effect.AskBrokers) effect).operation())
                 .toList();
-    }
-
-    void atLevel(int level) {
-        featureLevel = level;
     }
 
     /** As if the configuration file set {@code emptyGroupRelease}. */
@@ -108,7 +103,14 @@ final class ClaimStory {
     Decision step(Consumer<GroupDraft> decide) {
         nowMillis++;
         DecisionContext context = new DecisionContext(
-                nowMillis, nowMillis, LeaderMemory.NEVER, TopicCatalogue.EMPTY, config, memory, featureLevel, time);
+                nowMillis,
+                nowMillis,
+                LeaderMemory.NEVER,
+                TopicCatalogue.EMPTY,
+                config,
+                memory,
+                FeatureLevel.SUPPORTED,
+                time);
         GroupDraft draft = new GroupDraft(group, context, ClaimStory::evolve);
         decide.accept(draft);
         claims.conclude(draft, List.of());

@@ -8,8 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
-import io.muster.core.message.FeatureLevel;
+import io.muster.core.message.CommonRecord;
 import io.muster.core.value.TimerKey;
+import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.OffsetsDigest;
 import org.junit.jupiter.api.Test;
@@ -226,9 +227,10 @@ class DeferredClaimTest {
     @Test
     void newLeader_cannotVouchForOffsetsThatAreNotStored() {
         // Given
-        story.atLevel(FeatureLevel.EARLY_RELEASES - 1);
         servedOn(SOME);
         story.step(draft -> {});
+        story.forget();
+        story.step(draft -> draft.emit(new CommonRecord.ClaimSet(new Claim.None())));
 
         // When
         story.newLeader();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.CommitCommand.TopicPartition;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.ClaimIdentity;
 import io.muster.core.value.claim.ClaimSubscription;
@@ -109,13 +108,8 @@ class ListedTopicsTest {
     }
 
     @Test
-    void topics_areNamedOnceTheFeatureLevelIsRaised() {
-        story.atLevel(FeatureLevel.CLAIM_SUBSCRIPTIONS - 1);
+    void topics_areAddedToAClaimThatNamesNone() {
         subscribes("t");
-        assertThat(renewal()).isEqualTo(HEARTBEAT);
-        story.report(new BrokerOutcome.HeartbeatOk());
-
-        story.atLevel(FeatureLevel.CLAIM_SUBSCRIPTIONS);
 
         assertThat(renewal()).isEqualTo(fence(false, "t"));
     }

@@ -29,8 +29,7 @@ class LoadPlansTest {
         script.story().loadBalancing(new LoadBalancing(true, false, true));
         script.play("> topics foo=2\n> join m1 topics=foo");
 
-        assertThat(script.play("> level 9\n> " + WEIGHTS)).contains("not assigned by load");
-        assertThat(script.play("> level 10\n> " + WEIGHTS)).contains("BalanceLoad: done");
+        assertThat(script.play("> " + WEIGHTS)).contains("BalanceLoad: done");
         assertThat(script.play("> config consumer.load.balancing.enable=false\n> " + WEIGHTS))
                 .contains("plan: none", "not assigned by load");
     }
@@ -76,12 +75,11 @@ class LoadPlansTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"consumer", "streams"})
-    void trials_areABooleanFromLevel12On(String type) {
+    void trials_areABoolean(String type) {
         ConsumerStoryScript script = new ConsumerStoryScript();
         String set = "> config " + type + ".load.trials.enable=";
 
-        assertThat(script.play("> level 11\n" + set + "true")).contains("needs feature level 12");
-        assertThat(script.play("> level 12\n" + set + "yes")).contains("INVALID_CONFIG");
+        assertThat(script.play(set + "yes")).contains("INVALID_CONFIG");
         assertThat(script.play(set + "true")).contains("AlterConfigs: done");
     }
 

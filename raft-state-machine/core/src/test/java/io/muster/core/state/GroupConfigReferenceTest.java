@@ -21,9 +21,6 @@ final class GroupConfigReferenceTest {
     private static final Pattern NAME = Pattern.compile("`([^`]+)`(\\\\\\*)?");
     private static final Pattern RANGE = Pattern.compile("(0, or )?(?:from )?(\\d+)(?: to (\\d+))?");
 
-    /** The table leaves out lower levels. */
-    private static final int FIRST_NAMED_LEVEL = 10;
-
     @Test
     void everyConfig_hasOneRow_whichAgreesWithItsEntry() throws IOException {
         List<String> documented = new ArrayList<>();
@@ -45,9 +42,6 @@ final class GroupConfigReferenceTest {
         assertThat(cells[1].replaceAll("`| \\(.*|^none$", ""))
                 .as("the default of %s", name)
                 .isEqualTo(GroupConfigs.defaultText(name, NODE));
-        if (config.firstLevel() >= FIRST_NAMED_LEVEL || cells[3].contains("feature level")) {
-            assertThat(cells[3]).as(name).contains("needs feature level " + config.firstLevel());
-        }
         Matcher range = RANGE.matcher(cells[2]);
         if (range.matches()) {
             long min = Long.parseLong(range.group(2));

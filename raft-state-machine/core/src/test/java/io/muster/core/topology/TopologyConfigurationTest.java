@@ -349,7 +349,7 @@ class TopologyConfigurationTest {
     }
 
     private ConfiguredTopology configure(Topology topology) {
-        return TopologyConfiguration.configure(topology, new KnownTopics(new TopicCatalogue(topics), basis, true));
+        return TopologyConfiguration.configure(topology, new KnownTopics(new TopicCatalogue(topics), basis));
     }
 
     /** In {@code "foo=3 rep"}, foo exists with three partitions, and rep is known to be absent. */

@@ -83,7 +83,7 @@ final class ClaimCalls {
     CompletableFuture<BrokerOutcome> join(int sessionTimeoutMillis, DescribedGroup before) {
         boolean isAbsent = before.errorCode() == Errors.GROUP_ID_NOT_FOUND.code() && GroupInspector.isVacant(before);
         ClaimSubscription asked = asked().subscription();
-        return (isAbsent && task.marks().namesTopics() ? completedFuture(asked) : keepingAllOffsets(asked))
+        return (isAbsent ? completedFuture(asked) : keepingAllOffsets(asked))
                 .thenCompose(topics -> join(sessionTimeoutMillis, before, topics));
     }
 
@@ -95,14 +95,13 @@ final class ClaimCalls {
     /** A member that was replaced keeps the assignment and the subscription that it had. */
     private BrokerOutcome joined(Entry entry, int sessionTimeoutMillis) {
         StoredClaim now = new StoredClaim(entry.synced().filter(any -> !entry.inPlace()), entry.topics());
-        boolean knowsTopics = task.marks().namesTopics() && now.assignment().isPresent();
         return new BrokerOutcome.Joined(
                 entry.identity(),
                 sessionTimeoutMillis,
                 entry.inPlace(),
                 OffsetsDigest.UNKNOWN,
                 !asked().partitionCounts().isEmpty() && now.assigns(asked().partitionCounts()),
-                knowsTopics && !asked().subscription().isEmpty()
+                now.assignment().isPresent() && !asked().subscription().isEmpty()
                         ? now.coverageOf(asked().subscription())
                         : ClaimSubscription.Coverage.UNKNOWN);
     }
@@ -130,9 +129,7 @@ final class ClaimCalls {
 
     /** These topics, and all that have offsets. An offset that comes after this is new, and so has a whole retention before it. */
     private CompletableFuture<ClaimSubscription> keepingAllOffsets(ClaimSubscription topics) {
-        return task.marks().namesTopics()
-                ? inspector.topicsWithOffsets(groupId).thenApply(topics::plus)
-                : completedFuture(ClaimSubscription.ALL);
+        return inspector.topicsWithOffsets(groupId).thenApply(topics::plus);
     }
 
     /**
@@ -142,16 +139,7 @@ final class ClaimCalls {
      *
      * @param before the group just before this
      */
-    CompletableFuture<BrokerOutcome> fence(BrokerOperation.Fence asked, DescribedGroup before) {
-        // A cluster that was restored at a lower level may find a claim that names topics, and would never add to them.
-        BrokerOperation.Fence fence = task.marks().namesTopics()
-                ? asked
-                : new BrokerOperation.Fence(
-                        asked.replaced(),
-                        asked.sessionTimeoutMillis(),
-                        asked.partitionCounts(),
-                        ClaimSubscription.ALL,
-                        false);
+    CompletableFuture<BrokerOutcome> fence(BrokerOperation.Fence fence, DescribedGroup before) {
         StoredClaim stored = StoredClaim.in(before, claimName);
         boolean isAloneOnRecord = before.members().size() == 1
                 && before.members().get(0).memberId().equals(fence.replaced().memberId());
@@ -244,7 +232,7 @@ final class ClaimCalls {
                 entry.inPlace(),
                 ownRebalances,
                 now.assigns(fence.partitionCounts()),
-                task.marks().namesTopics() ? now.coverageOf(fence.subscription()) : ClaimSubscription.Coverage.UNKNOWN);
+                now.coverageOf(fence.subscription()));
     }
 
     /**

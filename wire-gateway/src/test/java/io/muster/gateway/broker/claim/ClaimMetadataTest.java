@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClaimMetadataTest {
-    private static final ClaimMarks MARKS = new ClaimMarks("now", List.of("before", "now"), false, true);
+    private static final ClaimMarks MARKS = new ClaimMarks("now", List.of("before", "now"), false);
     private static final ClaimSubscription TWO = ClaimSubscription.of(List.of("t", "u"));
 
     @ParameterizedTest

@@ -108,7 +108,7 @@ final class FirstAssignmentTest {
         CompletableFuture<BrokerOutcome> outcome = new CompletableFuture<>();
         try (BrokerOperationExecutor claims = new BrokerOperationExecutor(client, 1)) {
             claims.start(
-                    new OperationExecutor.Task("g", join, new ClaimMarks("mark", List.of("mark"), false, true)),
+                    new OperationExecutor.Task("g", join, new ClaimMarks("mark", List.of("mark"), false)),
                     () -> false,
                     outcome::complete);
             return (BrokerOutcome.Joined) outcome.get(30, TimeUnit.SECONDS);

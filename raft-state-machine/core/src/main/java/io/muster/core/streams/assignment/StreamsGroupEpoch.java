@@ -3,7 +3,6 @@ package io.muster.core.streams.assignment;
 import io.muster.core.group.EpochRecords;
 import io.muster.core.group.Steering;
 import io.muster.core.message.CommonRecord;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsGroupRecord.GroupSet;
 import io.muster.core.state.CachedDerivation;
 import io.muster.core.state.GroupConfigs;
@@ -190,8 +189,6 @@ public final class StreamsGroupEpoch {
 
     /** The configs, besides the number of standby replicas, whose change makes a new target due. */
     public static SortedMap<String, String> assignmentConfigs(GroupDraft draft) {
-        return draft.context().featureLevel() < FeatureLevel.ASSIGNMENT_CONFIGS
-                ? new TreeMap<>()
-                : GroupConfigs.ofAssignment(draft.group(), draft.context().config());
+        return GroupConfigs.ofAssignment(draft.group(), draft.context().config());
     }
 }

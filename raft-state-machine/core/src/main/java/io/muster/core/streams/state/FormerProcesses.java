@@ -2,7 +2,6 @@ package io.muster.core.streams.state;
 
 import io.muster.core.collection.PersistentMap;
 import io.muster.core.limit.ClientLimit;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsGroupRecord.FormerProcessForgotten;
 import io.muster.core.message.StreamsGroupRecord.FormerProcessSet;
 import io.muster.core.state.GroupDraft;
@@ -75,8 +74,7 @@ public record FormerProcesses(
         StreamsGroup group = StreamsGroup.of(draft);
         StreamsMember member = group.members().get(removed.id());
         TaskAssignment held = member.held();
-        if (draft.context().featureLevel() < FeatureLevel.FORMER_PROCESSES
-                || held.isEmpty()
+        if (held.isEmpty()
                 || group.indexedTopologyOf(member.profile()).stateful().isEmpty()) {
             return;
         }

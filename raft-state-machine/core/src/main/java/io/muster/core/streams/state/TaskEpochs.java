@@ -1,7 +1,6 @@
 package io.muster.core.streams.state;
 
 import io.muster.core.collection.Partitions;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.state.GroupDraft;
@@ -46,9 +45,6 @@ public final class TaskEpochs {
 
     /** A task that was pending revocation has been given up, so it counts as new if it comes back. */
     private static CurrentSet withEpochs(GroupDraft draft, CurrentSet before, CurrentSet after) {
-        if (draft.context().featureLevel() < FeatureLevel.TASK_EPOCHS) {
-            return after;
-        }
         Partitions<String> held =
                 after.assigned().active().plus(after.pendingRevocation().active());
         Partitions<String> kept = held.intersect(before.assigned().active());

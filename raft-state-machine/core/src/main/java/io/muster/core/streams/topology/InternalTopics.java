@@ -2,7 +2,6 @@ package io.muster.core.streams.topology;
 
 import io.muster.core.group.EpochRecords;
 import io.muster.core.limit.ClientText;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.StreamsCommand.InternalTopicsReported;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.HistoryMessages;
@@ -62,9 +61,7 @@ public final class InternalTopics {
     /** Must come before the group's basis forgets them. */
     public static void noteDeletedChangelogs(GroupDraft draft) {
         StreamsGroup group = StreamsGroup.of(draft);
-        if (draft.context().featureLevel() < FeatureLevel.LOSS_HISTORY
-                || EpochRecords.nextBasis(draft, group.topologies().requiredTopics())
-                        .isEmpty()) {
+        if (EpochRecords.nextBasis(draft, group.topologies().requiredTopics()).isEmpty()) {
             return;
         }
         List<String> deleted = group.topology().stream()

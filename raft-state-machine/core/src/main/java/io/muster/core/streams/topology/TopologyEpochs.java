@@ -1,7 +1,6 @@
 package io.muster.core.streams.topology;
 
 import io.muster.core.message.Arrival;
-import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.StreamsGroupRecord.TopologySet;
 import io.muster.core.message.StreamsHeartbeat;
@@ -11,7 +10,6 @@ import io.muster.core.value.GroupError;
 import io.muster.core.value.history.HistoryEntry.Reason;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.versions.TopologyRules;
-import io.muster.core.versions.VersionMessages;
 import io.muster.core.versions.VersionRecords;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,13 +50,11 @@ public final class TopologyEpochs implements TopologyRules {
                 .find(sent.epoch())
                 .filter(known -> !sent.equals(known))
                 .isPresent();
-        boolean awaitsLevel = epoch == 0 && draft.context().featureLevel() < FeatureLevel.TOPOLOGY_VERSIONS;
         return differs
                 ? Refused.because(
                         GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
                         "The topology differs from the group's topology of the same epoch " + sent.epoch()
-                                + "; a changed topology needs the next epoch."
-                                + (awaitsLevel ? " " + VersionMessages.NEEDS_LEVEL : ""))
+                                + "; a changed topology needs the next epoch.")
                 : Optional.empty();
     }
 

@@ -11,12 +11,11 @@ import java.util.List;
  * @param current goes into the claims that are made now; empty while the shard has none, and then no claim is foreign
  * @param known the marks of this leadership and of those before it, oldest first
  * @param takesOver whether an operator lets this cluster take claims away from another one of its name
- * @param namesTopics whether the feature level lets a claim carry its mark in a subscription that names topics
  */
-public record ClaimMarks(String current, List<String> known, boolean takesOver, boolean namesTopics) {
+public record ClaimMarks(String current, List<String> known, boolean takesOver) {
 
     /** Treats no claim as foreign. */
-    public static final ClaimMarks NONE = new ClaimMarks("", List.of(), false, false);
+    public static final ClaimMarks NONE = new ClaimMarks("", List.of(), false);
 
     public ClaimMarks {
         known = List.copyOf(known);

@@ -25,7 +25,7 @@ public record ClaimSubscription(SortedSet<String> topics, boolean all) {
 
     /** How a claim's subscription compares with the one that a fence asked for. */
     public enum Coverage {
-        /** Not reported, as below feature level 9. */
+        /** Not reported. */
         UNKNOWN,
         /** It may lack some of the topics. */
         PARTIAL,

@@ -103,7 +103,7 @@ public record HistoryDetail(Who who, Kind kind, long limitMillis, String text, H
         return !equals(of(text));
     }
 
-    /** Below {@code FeatureLevel.TYPED_HISTORY} this is what is stored, and earlier releases depend on its wording. */
+    /** The wording for people. Early releases stored it instead of the fields, and {@link OldHistorySentences} reads that. */
     public String sentence() {
         if (!isTyped()) {
             return text;

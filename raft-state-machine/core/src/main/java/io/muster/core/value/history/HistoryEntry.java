@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param sequence increases by one with each entry, even across a deletion of the group
  * @param atMillis milliseconds since 1970, the deciding leader's clock
  * @param memberId the member that caused it, empty if none did
- * @param stored only a sentence below {@code FeatureLevel.TYPED_HISTORY}, so read {@link #facts} or {@link #detail}
+ * @param stored only a sentence if it was written below feature level 9, so read {@link #facts} or {@link #detail}
  * @param ending whether the rebalance ended after this entry and before the next
  * @param start the first entry of the rebalance that was under way already, which the history may have dropped since
  */
@@ -25,7 +25,7 @@ public record HistoryEntry(
     /** How many entries a group keeps. */
     public static final int LIMIT = 100;
 
-    /** An entry as it is written below {@code FeatureLevel.REBALANCE_ENDINGS}. */
+    /** An entry as the first releases stored it: a sentence, and no ending. */
     public HistoryEntry(long sequence, long atMillis, int groupEpoch, Reason reason, String memberId, String detail) {
         this(sequence, atMillis, groupEpoch, reason, memberId, detail, Ending.NOT_RECORDED, Optional.empty());
     }
@@ -48,7 +48,7 @@ public record HistoryEntry(
         return stored.sentence();
     }
 
-    /** The fields for code, at whichever level the entry was written. */
+    /** The fields for code, whichever release wrote the entry. */
     public HistoryDetail facts() {
         return stored.isTyped() ? stored : OldHistorySentences.read(reason, stored.text());
     }
@@ -61,11 +61,6 @@ public record HistoryEntry(
     public Optional<MemberOrigin> origin() {
         HistoryDetail.Who who = facts().who();
         return who.client().map(client -> new MemberOrigin(memberId, who.instanceId(), "", client));
-    }
-
-    /** The entry for readers that know only sentences. */
-    public HistoryEntry untyped() {
-        return new HistoryEntry(sequence, atMillis, groupEpoch, reason, memberId, detail(), ending, start);
     }
 
     /** What later entries of a rebalance repeat of its first. */

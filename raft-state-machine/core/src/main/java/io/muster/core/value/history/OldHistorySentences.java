@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the sentences that are stored below {@code FeatureLevel.TYPED_HISTORY}. No other class may parse a history entry's text. */
+/** Reads the sentences that were stored below feature level 9. No other class may parse a history entry's text. */
 final class OldHistorySentences {
     /** A client id may hold anything, so it ends at the last host. */
     private static final Pattern CLIENT = pattern("(?:instance (.*?), )?client (.{0,200}) at (/\\S*)(?:: (.*))?");

@@ -56,6 +56,6 @@ final class ClaimLineageTest {
     }
 
     private static ClaimMarks marks(ClaimLineage lineage) {
-        return new ClaimMarks(lineage.mark("own"), List.of(lineage.mark("own")), false, true);
+        return new ClaimMarks(lineage.mark("own"), List.of(lineage.mark("own")), false);
     }
 }

@@ -1,6 +1,5 @@
 package io.muster.gateway.kafka.api.configs;
 
-import io.muster.core.state.GroupConfigDefinition.Since;
 import io.muster.core.state.GroupConfigs;
 import io.muster.gateway.kafka.api.configs.ConfigAlteration.Entry;
 import io.muster.gateway.kafka.api.configs.ConfigAlteration.Resource;
@@ -87,22 +86,6 @@ record GroupConfigChange(
     private static GroupConfigChange refused(Resource group, Errors error, @Nullable String message) {
         return new GroupConfigChange(
                 group.name(), new TreeMap<>(), false, Optional.of(new Refusal(error.code(), message)));
-    }
-
-    /**
-     * The legacy AlterConfigs removes every config by name, and an older leader refuses the names that it does not know. Each call goes
-     * back by one release.
-     */
-    GroupConfigChange forOlderLeader() {
-        SortedMap<String, Optional<String>> known = new TreeMap<>(own);
-        for (Since release : Since.values()) {
-            if (release != Since.V0_3 && known.size() == own.size()) {
-                GroupConfigs.all().stream()
-                        .filter(name -> GroupConfigs.get(name).since() == release)
-                        .forEach(name -> known.remove(name, Optional.empty()));
-            }
-        }
-        return new GroupConfigChange(groupId, known, hasUpstreams, refusal);
     }
 
     GroupConfigChange withRefusal(Optional<Refusal> next) {

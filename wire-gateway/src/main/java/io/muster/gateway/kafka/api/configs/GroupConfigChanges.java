@@ -25,13 +25,7 @@ record GroupConfigChanges(ClientSession session, KafkaRequest request) {
         if (change.refusal().isPresent() || change.own().isEmpty()) {
             return CompletableFuture.completedFuture(change);
         }
-        GroupConfigChange older = change.forOlderLeader();
-        return submit(change, true)
-                .thenCompose(refusal -> refusal.isPresent()
-                                && refusal.get().errorCode() == Errors.INVALID_CONFIG.code()
-                                && !older.equals(change)
-                        ? validate(older)
-                        : CompletableFuture.completedFuture(change.withRefusal(refusal)));
+        return submit(change, true).thenApply(change::withRefusal);
     }
 
     /**
