@@ -19,7 +19,6 @@ import io.muster.security.ClusterCredentials;
 import io.muster.security.ClusterSecret;
 import io.muster.security.ClusterTls;
 import io.muster.server.config.MusterConfig.Address;
-import io.muster.wire.OlderPeers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -128,7 +127,7 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
     /**
      * Why a call failed.
      *
-     * @param unusable whether no node's rpc port answered, or the node does not know the caller's role, so that asking the address again is pointless
+     * @param unusable whether no node's rpc port answered, so that asking the address again is pointless
      */
     record Failure(String message, boolean unusable) {}
 
@@ -136,10 +135,6 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
     Failure examine(Status status) {
         if (isMissingMethod(status) && !isRpcPort()) {
             return new Failure(address + " is not an rpc port, and may be a raft port; " + GIVE_RPC_ADDRESS, true);
-        }
-        if (settings.isLimitedToGroups() && OlderPeers.UNKNOWN_ROLE.equals(status.getDescription())) {
-            return new Failure(
-                    address + " runs a version that refuses certificates limited to groups; finish the upgrade", true);
         }
         return new Failure(describe(status), !handshake.isCompleted());
     }
@@ -149,7 +144,7 @@ final class AdminConnection implements ClientInterceptor, AutoCloseable {
                 && String.valueOf(status.getDescription()).startsWith("Method not found");
     }
 
-    /** The raft port speaks gRPC too. Only the rpc port has the health service, and it has had it in every release. */
+    /** The raft port speaks gRPC too. Only the rpc port has the health service. */
     private boolean isRpcPort() {
         try {
             var _ = HealthGrpc.newBlockingStub(channel)

@@ -5,7 +5,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -32,12 +31,12 @@ public final class AdminSteps {
         return true;
     }
 
-    /** The call's answer, or empty if it fails with one of the expected codes. Any other failure is thrown. */
-    public static <T> Optional<T> tryCall(Supplier<T> call, Status.Code... expected) {
+    /** The call's answer, or empty if it fails with the expected code. Any other failure is thrown. */
+    public static <T> Optional<T> tryCall(Supplier<T> call, Status.Code expected) {
         try {
             return Optional.of(call.get());
         } catch (StatusRuntimeException e) {
-            if (!List.of(expected).contains(e.getStatus().getCode())) {
+            if (e.getStatus().getCode() != expected) {
                 throw e;
             }
             return Optional.empty();

@@ -57,14 +57,13 @@ public final class ClusterCommand {
             throw options.usageError("--watch cannot be combined with --digest");
         }
         if (watch.isOn()) {
-            return options.watch(
-                    ClusterCommand::updates, (stub, update) -> show(ClusterHealth.diagnosed(update.getStatus(), stub)));
+            return options.watch(ClusterCommand::updates, (_, update) -> show(update.getStatus()));
         }
         AdminWire.ClusterStatusRequest request = AdminWire.ClusterStatusRequest.newBuilder()
                 .setDigests(digest)
                 .setDiagnose(true)
                 .build();
-        return options.read(stub -> show(ClusterHealth.diagnosed(stub.clusterStatus(request), stub)));
+        return options.read(stub -> show(stub.clusterStatus(request)));
     }
 
     @Command(
@@ -211,11 +210,7 @@ public final class ClusterCommand {
     private static String versions(ClusterStatusResponse status) {
         Table table = new Table("NODE", "VERSION", "COMMIT");
         for (NodeState node : status.getNodesList()) {
-            boolean isOlder = node.getReachable() && node.getVersion().isEmpty();
-            table.row(
-                    node.getNodeId(),
-                    isOlder ? "<0.4.0" : Table.orDash(node.getVersion()),
-                    Table.orDash(node.getCommit()));
+            table.row(node.getNodeId(), Table.orDash(node.getVersion()), Table.orDash(node.getCommit()));
         }
         return System.lineSeparator().repeat(2) + table + System.lineSeparator();
     }

@@ -1,17 +1,10 @@
 package io.muster.cli.cluster;
 
-import io.muster.admin.doctor.ClusterReport;
-import io.muster.admin.doctor.Diagnosis;
-import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
 import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
-import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
-import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.support.Printable;
-import io.muster.wire.OlderPeers;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /** The verdict of {@code cluster status}. Scripts rely on exit code 0 while all nodes answer and all clients are served, whatever else the doctor finds. */
@@ -19,44 +12,14 @@ record ClusterHealth(ClusterStatusResponse status) {
     /** 1 means that the node could not be asked, and 2 is wrong usage. */
     static final int UNHEALTHY_EXIT = 3;
 
-    /**
-     * Adds the diagnosis to the status of a node of 0.4.0 or earlier. Its doctor would wait long for a silent node, and the verdict is
-     * then clear without it.
-     */
-    static ClusterStatusResponse diagnosed(ClusterStatusResponse status, AdminServiceBlockingStub stub) {
-        if (status.hasDiagnosis()) {
-            return status.toBuilder()
-                    .setDiagnosis(OlderPeers.revise(status.getDiagnosis()))
-                    .build();
-        }
-        DiagnoseResponse diagnosis =
-                silentNodes(status).isEmpty() ? DoctorCommand.diagnose(stub) : diagnoseWithoutFacts(status);
-        return status.toBuilder().setDiagnosis(diagnosis).build();
-    }
-
-    /** Leaves out the notes, which would mostly say that the facts are missing. */
-    private static DiagnoseResponse diagnoseWithoutFacts(ClusterStatusResponse status) {
-        return DiagnoseResponse.newBuilder()
-                .addAllResults(Diagnosis.of(new ClusterReport(status, Map.of())).getResultsList().stream()
-                        .filter(result -> result.getSeverity() != Severity.SEVERITY_NOTE)
-                        .toList())
-                .build();
-    }
-
-    private static List<String> silentNodes(ClusterStatusResponse status) {
-        return status.getNodesList().stream()
-                .filter(node -> !node.getReachable())
-                .map(NodeState::getNodeId)
-                .toList();
-    }
-
     /** The doctor only warns of a node that is slow. But no other node may be stopped meanwhile, so here it is a problem. */
     List<String> problems() {
         List<String> found =
                 summaries(result -> result.getSeverity() == Severity.SEVERITY_PROBLEM && !result.getTolerated());
         return found.isEmpty()
-                ? silentNodes(status).stream()
-                        .map(id -> id + " runs, but did not answer")
+                ? status.getNodesList().stream()
+                        .filter(node -> !node.getReachable())
+                        .map(node -> node.getNodeId() + " runs, but did not answer")
                         .toList()
                 : found;
     }

@@ -1,23 +1,16 @@
 package io.muster.cli.cluster;
 
-import io.grpc.Status;
-import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.Diagnosis;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.AdminSteps;
 import io.muster.cli.client.EnumNames;
 import io.muster.cli.client.Table;
-import io.muster.rpc.proto.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
-import io.muster.rpc.proto.AdminWire.ClusterStatusRequest;
 import io.muster.rpc.proto.AdminWire.DiagnoseRequest;
 import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
 import io.muster.support.Printable;
-import io.muster.wire.OlderPeers;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,7 +66,7 @@ public final class DoctorCommand implements Callable<Integer> {
         if (!Diagnosis.checkNames().containsAll(skipped)) {
             throw options.usageError("--skip takes the names of checks: " + String.join(", ", Diagnosis.checkNames()));
         }
-        return options.read(stub -> show(selected(diagnose(stub))));
+        return options.read(stub -> show(selected(stub.diagnose(DiagnoseRequest.getDefaultInstance()))));
     }
 
     private DiagnoseResponse selected(DiagnoseResponse all) {
@@ -84,14 +77,6 @@ public final class DoctorCommand implements Callable<Integer> {
                         .filter(result -> !skipped.contains(result.getCheck()))
                         .toList())
                 .build();
-    }
-
-    /** Before an upgrade, the nodes may be older than this call. Their status serves most checks. */
-    static DiagnoseResponse diagnose(AdminServiceBlockingStub stub) {
-        return AdminSteps.tryCall(() -> stub.diagnose(DiagnoseRequest.getDefaultInstance()), Status.Code.UNIMPLEMENTED)
-                .map(OlderPeers::revise)
-                .orElseGet(() -> Diagnosis.of(
-                        new ClusterReport(stub.clusterStatus(ClusterStatusRequest.getDefaultInstance()), Map.of())));
     }
 
     public static Output show(DiagnoseResponse diagnosis) {

@@ -130,8 +130,7 @@ final class GroupConfigCommand implements Callable<Integer> {
         String note = adopts
                 ? "Muster adopts the group as soon as it can. To check: "
                         + ShellCommand.of("muster groups explain", groupId)
-                : (group.hasMembers() ? "The group has no members in Muster. " : "")
-                        + "These configs have no effect while Kafka 4's own coordinator runs the group:"
+                : "The group has no members in Muster. These configs have no effect while Kafka 4's own coordinator runs the group:"
                         + " in that case, use kafka-configs.sh at the brokers. Only consumer.stuck.after.ms applies to a group that Muster watches there.";
         boolean mayRunOnBrokers = group.getMembers() == 0;
         return new Output(
@@ -141,7 +140,7 @@ final class GroupConfigCommand implements Callable<Integer> {
                                 : ""),
                 new Json()
                         .put("groupId", groupId)
-                        .putIf(group.hasMembers(), "members", group.getMembers())
+                        .put("members", group.getMembers())
                         .putIf(mayRunOnBrokers, "note", note)
                         .putEach("configs", group.getConfigsList(), GroupConfigCommand::json));
     }

@@ -4,7 +4,6 @@ import io.muster.admin.finding.ForeignClaimFindings;
 import io.muster.admin.health.GroupOrder;
 import io.muster.cli.client.AdminOptions;
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.Json;
 import io.muster.cli.groups.output.ExplainOutput;
 import io.muster.cli.groups.output.GroupJson;
@@ -188,16 +187,11 @@ final class GroupList {
         AdminWire.ListGroupsResponse page;
         do {
             page = stub.listGroups(asked.toBuilder().setPageToken(token).build());
-            page.getGroupsList().stream()
-                    .filter(group -> AdminGroupCodec.passes(group, first))
-                    .forEach(groups::add);
+            groups.addAll(page.getGroupsList());
             missing.addAll(page.getMissingShardsList());
 
             token = page.getNextPageToken();
         } while (!token.isEmpty() && groups.size() < wanted);
-        if (!page.getTopic().equals(first.getTopic())) {
-            throw new CommandFailure("this node runs a release without --topic; finish the upgrade");
-        }
         boolean needsSamples = first.getIllOnly() || !first.getTopic().isEmpty() || page.getAllGroups();
         int shownWithout =
                 (int) groups.stream().filter(group -> !group.hasHealth()).count();

@@ -142,9 +142,9 @@ final class GroupRelease {
         }
     }
 
-    /** A node that lacks the call is too old to have pauses. A group that is gone keeps those that it had last. */
+    /** A group that is gone keeps those that it had last. */
     private List<Constraint> readPauses(AdminServiceBlockingStub stub) {
-        return AdminSteps.tryCall(() -> stub.listConstraints(request), Status.Code.UNIMPLEMENTED, Status.Code.NOT_FOUND)
+        return AdminSteps.tryCall(() -> stub.listConstraints(request), Status.Code.NOT_FOUND)
                 .map(list -> list.getConstraintsList().stream()
                         .map(AdminWire.ConstraintProgress::getConstraint)
                         .filter(constraint -> constraint.getKind() == Constraint.Kind.KIND_PAUSE)

@@ -267,7 +267,6 @@ public final class GroupsCommand {
                     .setNote(note)
                     .setStartOffset(choice)
                     .build());
-            uncommitted.warnUnless(frozen.hasUncommitted(), options);
             Output output = new Output(
                     "Group " + groupId + " is frozen for " + Durations.text(millis)
                             + ". Nobody processes the partitions of a member that "

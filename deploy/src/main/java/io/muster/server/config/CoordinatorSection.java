@@ -90,7 +90,8 @@ final class CoordinatorSection {
         section.declare("emptyGroupRelease", "1s to 20d", "");
         int releaseMillis = section.millis("emptyGroupRelease", "10m", "1s", "20d");
         boolean isSet = section.has("emptyGroupRelease");
-        // Older nodes report 10m in both cases, so doctor compares this under a name of its own.
+        // The key itself is shared as 10m in both cases, also by 0.7.0, so doctor compares this under a name of its
+        // own.
         section.share("emptyGroupRelease in the file", isSet ? "present" : "absent");
         return new Retention(
                 sessionTimeoutMillis,

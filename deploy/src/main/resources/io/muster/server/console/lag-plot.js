@@ -19,8 +19,8 @@ export class LagPlot {
   record(lag) {
     const last = this.#readings.at(-1);
     if (!lag && !last) return;
-    // The times are the leader's. Only a leader of an older release gives none.
-    const seconds = lag ? (lag.sampledAtMillis > 0 ? lag.sampledAtMillis : Date.now()) / 1_000 : last[0] + 0.001;
+    // The times are the leader's.
+    const seconds = lag ? lag.sampledAtMillis / 1_000 : last[0] + 0.001;
     if (last && seconds <= last[0]) return;
     const reading = lag ? [seconds, Number(lag.totalLag), Number(lag.lagMillis ?? 0)] : [seconds, null, null];
     this.#readings = [...this.#readings.slice(1 - MAX_READINGS), reading];

@@ -14,7 +14,7 @@ export class Load {
 
   /** @param load undefined if the leader has none. If it has advice, the explanation says it */
   template(load, group, members) {
-    if (!load) return fold('load', 'Load', note('The load is not known. The group has not been sampled yet, or its leader runs an older release, has health.enabled off, or lacks the heap.'));
+    if (!load) return fold('load', 'Load', note('The load is not known. The group has not been sampled yet, or its leader has health.enabled off or lacks the heap.'));
     const who = memberId => html`${swatch(members.find(memberId))}${name(members.label(memberId), 40)}`;
     const streams = group.type === 'GROUP_TYPE_STREAMS' && !group.migration;
     return fold('load', 'Load', html`

@@ -195,6 +195,13 @@ class FailoverClientTest {
                     out);
         }
 
+        /** Is not among the calls that the tests hold up or fail. */
+        @Override
+        public void listConstraints(GroupRequest request, StreamObserver<AdminWire.ListConstraintsResponse> out) {
+            out.onNext(AdminWire.ListConstraintsResponse.getDefaultInstance());
+            out.onCompleted();
+        }
+
         @Override
         public void releaseGroup(GroupRequest request, StreamObserver<AdminWire.GroupResponse> out) {
             answer(AdminWire.GroupResponse.getDefaultInstance(), out);

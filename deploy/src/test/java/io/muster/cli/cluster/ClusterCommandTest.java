@@ -10,7 +10,8 @@ import io.muster.cli.client.AdminOptions.Output;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.session.GatewayWarning;
-import io.muster.wire.OlderPeers;
+import io.muster.wire.WarningCodec;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -65,13 +66,13 @@ class ClusterCommandTest {
     void status_showsEachNodesVersionAndCommit_andGuessesNone() {
         var status = healthy();
         status.getNodesBuilder(0).setNodeId("new").setVersion("0.4.0").setCommit("0123abcd");
-        status.getNodesBuilder(1).setNodeId("old");
+        status.getNodesBuilder(1).setNodeId("unnamed");
         status.addNodesBuilder().setNodeId("down");
 
         var shown = show(status);
 
         assertThat(shown.text().replaceAll(" +", " ").lines())
-                .containsSequence("NODE VERSION COMMIT", "new 0.4.0 0123abcd", "old <0.4.0 -", "down - -");
+                .containsSequence("NODE VERSION COMMIT", "new 0.4.0 0123abcd", "unnamed - -", "down - -");
         assertThat(shown.json().replaceAll("\\s", "")).contains("\"version\":\"0.4.0\"", "\"commit\":\"0123abcd\"");
     }
 
@@ -123,7 +124,8 @@ class ClusterCommandTest {
     void status_withOneGatewayCutOffFromUpstream_isUnhealthy() {
         var status = healthy();
         status.getNodesBuilderList()
-                .forEach(node -> node.addGatewayTroubles("a-1: " + GatewayWarning.UPSTREAM_UNREACHABLE.text()));
+                .forEach(node -> WarningCodec.describe(
+                        new GatewayWarning.Reported("a-1", GatewayWarning.UPSTREAM_UNREACHABLE), node));
 
         assertUnhealthy(status, "gateway a-1: upstream cannot be reached");
         assertThat(show(status).text()).contains("Upstream: reached by 1 of 2 gateway(s)");
@@ -147,7 +149,6 @@ class ClusterCommandTest {
         assertThat(shown.text()).contains("take 85%").endsWith("Healthy, but see the 1 warning(s) above");
     }
 
-    /** As in 0.4.0, whichever release the node runs. */
     @ParameterizedTest
     @MethodSource
     void status_ofAClusterThatServesAllClients_exitsWithZero_andShowsTheFinding(
@@ -155,17 +156,13 @@ class ClusterCommandTest {
         var factsOfB = NodeFactsResponse.newBuilder().putRaftLinks("a", true).build();
         var report = new ClusterReport(
                 status.build(), Map.of("a", new Sample(factsOfA.build(), 0, 0), "b", new Sample(factsOfB, 0, 0)));
-        var diagnosis = Diagnosis.of(report).toBuilder();
-        var shown = ClusterCommand.show(status.setDiagnosis(diagnosis).build());
-        diagnosis.getResultsBuilderList().forEach(AdminWire.CheckResult.Builder::clearTolerated);
-        var ofOlderNode = ClusterCommand.show(
-                status.setDiagnosis(OlderPeers.revise(diagnosis.build())).build());
 
-        assertThat(List.of(shown, ofOlderNode)).allSatisfy(each -> {
-            assertThat(each.exitCode()).isZero();
-            assertThat(each.text()).contains(finding, "Healthy");
-            assertThat(each.json().replaceAll("\\s", "")).contains("\"healthy\":true", "\"problems\":[]");
-        });
+        var shown =
+                ClusterCommand.show(status.setDiagnosis(Diagnosis.of(report)).build());
+
+        assertThat(shown.exitCode()).isZero();
+        assertThat(shown.text()).contains(finding, "Healthy");
+        assertThat(shown.json().replaceAll("\\s", "")).contains("\"healthy\":true", "\"problems\":[]");
     }
 
     static Stream<Arguments> status_ofAClusterThatServesAllClients_exitsWithZero_andShowsTheFinding() {
@@ -233,8 +230,12 @@ class ClusterCommandTest {
 
     private Output show(AdminWire.ClusterStatusResponse.Builder status) {
 
+        Map<String, Sample> facts = new HashMap<>();
+        status.getNodesList().stream()
+                .filter(AdminWire.NodeState::getReachable)
+                .forEach(node -> facts.put(node.getNodeId(), new Sample(NodeFactsResponse.getDefaultInstance(), 0, 0)));
         return ClusterCommand.show(status.clone()
-                .setDiagnosis(Diagnosis.of(new ClusterReport(status.build(), Map.of())))
+                .setDiagnosis(Diagnosis.of(new ClusterReport(status.build(), facts)))
                 .build());
     }
 

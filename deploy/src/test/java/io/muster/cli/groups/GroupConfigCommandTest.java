@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Wrong usage and older nodes. {@code NewProtocolsContract} runs the command against a real node. */
+/** Wrong usage, and a node that lacks a call. {@code NewProtocolsContract} runs the command against a real node. */
 class GroupConfigCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "=1", "a=1,b=2", "a=[x,y]"})
@@ -24,7 +24,7 @@ class GroupConfigCommandTest {
     }
 
     @Test
-    void olderNode_showsConfigs_butCannotAlterThem() throws IOException {
+    void node_thatLacksACall_answersTheOthers() throws IOException {
         ServerServiceDefinition older = ServerServiceDefinition.builder(AdminServiceGrpc.SERVICE_NAME)
                 .addMethod(
                         AdminServiceGrpc.getDescribeGroupConfigsMethod(), ServerCalls.asyncUnaryCall((request, out) -> {
@@ -36,9 +36,7 @@ class GroupConfigCommandTest {
             node.setServing(true);
             String command = "groups config g --admin 127.0.0.1:" + node.port();
 
-            assertThat(CommandRun.of(command).output())
-                    .contains("NAME", "have no effect while")
-                    .doesNotContain("no members");
+            assertThat(CommandRun.of(command).output()).contains("NAME", "no members", "have no effect while");
             CommandRun.of(command + " --delete a").assertFailed(1, "runs a version without this call");
         }
     }

@@ -24,7 +24,7 @@ public final class BootstrapServers {
     /** One gateway's part, as {@code host:port}. Without a bootstrap port, the ports of some brokers are used. */
     public static List<String> of(GatewayPresence gateway) {
         AddressScheme scheme = gateway.addresses();
-        int bootstrapPort = gateway.detailsOrNone().bootstrapPort();
+        int bootstrapPort = gateway.details().bootstrapPort();
         if (gateway.brokerIds().isEmpty()) {
             return List.of();
         }

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,10 +17,8 @@ import java.util.TreeMap;
  * @param basePort the port of broker 0; broker n has this plus n, unless it has a spare port
  * @param brokerIds the brokers whose ports are open; none once the gateway drains
  * @param cutOff whether the gateway has not reached the leader of some shard for a while
- * @param details empty if the gateway, or a node that passed this on, is too old to know them
  */
-public record GatewayPresence(
-        String host, int basePort, Set<Integer> brokerIds, boolean cutOff, Optional<Details> details) {
+public record GatewayPresence(String host, int basePort, Set<Integer> brokerIds, boolean cutOff, Details details) {
     /** How often a gateway repeats its presence. */
     public static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -32,13 +29,13 @@ public record GatewayPresence(
         brokerIds = SafeCopies.setOf(brokerIds);
     }
 
-    /** A presence without details. */
+    /** A presence without a bootstrap port, spare ports or a rack. */
     public GatewayPresence(String host, int basePort, Set<Integer> brokerIds, boolean cutOff) {
-        this(host, basePort, brokerIds, cutOff, Optional.empty());
+        this(host, basePort, brokerIds, cutOff, Details.NONE);
     }
 
     /**
-     * What not every release announces.
+     * A gateway's other ports, and its rack.
      *
      * @param bootstrapPort leads to any live broker; 0 if there is none
      * @param sparePorts the open ports that do not follow from the broker's id, by that id
@@ -55,12 +52,8 @@ public record GatewayPresence(
         }
     }
 
-    public Details detailsOrNone() {
-        return details.orElse(Details.NONE);
-    }
-
     public AddressScheme addresses() {
-        return new AddressScheme(host, basePort, detailsOrNone().sparePorts());
+        return new AddressScheme(host, basePort, details.sparePorts());
     }
 
     /** The open ports, by broker id. */
@@ -71,25 +64,13 @@ public record GatewayPresence(
         return ports;
     }
 
-    /** This presence as a release that knows no details sees it. */
-    public GatewayPresence withoutDetails() {
-        Set<Integer> derived = new HashSet<>(brokerIds);
-        derived.removeAll(detailsOrNone().sparePorts().keySet());
-        return new GatewayPresence(host, basePort, derived, cutOff);
-    }
-
     /** Merges two reports of one address. One may be outdated, so a port or a rack counts only if both name it. */
     public GatewayPresence agreedWith(GatewayPresence other) {
-        Map<Integer, Integer> spare = detailsOrNone().sparePorts();
-        Map<Integer, Integer> otherSpare = other.detailsOrNone().sparePorts();
+        Map<Integer, Integer> spare = details.sparePorts();
+        Map<Integer, Integer> otherSpare = other.details.sparePorts();
         Set<Integer> open = new HashSet<>(brokerIds);
         open.removeIf(id -> !other.brokerIds.contains(id) || !Objects.equals(spare.get(id), otherSpare.get(id)));
-        return new GatewayPresence(
-                host,
-                basePort,
-                open,
-                cutOff || other.cutOff,
-                details.flatMap(one -> other.details.map(another -> agreed(one, another))));
+        return new GatewayPresence(host, basePort, open, cutOff || other.cutOff, agreed(details, other.details));
     }
 
     private static Details agreed(Details one, Details other) {

@@ -36,13 +36,11 @@ public final class Reaches {
                 .addAllBrokerIds(new TreeSet<>(brokerIds))
                 .addAllSilentClients(new TreeSet<>(silentClients))
                 .addAllConnectedClients(new TreeSet<>(connectedClients))
-                // A gateway of 0.4 steps aside if clients look up a broker that no gateway reports as used.
-                .addAllUsedBrokerIds(new TreeSet<>(brokerIds))
                 .setComplete(complete)
                 .build();
     }
 
-    /** What at least one of these can serve. Fields that only other releases set are not passed on. */
+    /** What at least one of these can serve. */
     public static Wire.Reach ofAny(int gateways, List<Wire.Reach> all) {
         return of(
                 gateways,

@@ -201,7 +201,7 @@ public final class CommandCodec {
     private static Command decode(String groupId, Wire.InternalTopicsReported message) {
         SortedMap<String, String> failures = new TreeMap<>(ValueCodec.decodeEntries(message.getFailuresList()));
         SortedSet<String> denied = new TreeSet<>(message.getDeniedList());
-        denied.addAll(OlderPeers.deniedAmong(failures));
+        // A gateway of 0.7.0 lists them among the failures too.
         failures.keySet().removeAll(denied);
         return new StreamsCommand.InternalTopicsReported(groupId, failures, denied);
     }

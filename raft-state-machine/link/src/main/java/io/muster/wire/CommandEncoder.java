@@ -106,10 +106,8 @@ record CommandEncoder(Wire.Command.Builder message)
 
     @Override
     public Wire.Command.Builder on(StreamsCommand.InternalTopicsReported command) {
-        SortedMap<String, String> failures = new TreeMap<>(command.failures());
-        command.denied().forEach(topic -> failures.put(topic, OlderPeers.UNAUTHORIZED_TOPIC));
         return message.setInternalTopicsReported(Wire.InternalTopicsReported.newBuilder()
-                .addAllFailures(ValueCodec.encodeEntries(failures))
+                .addAllFailures(ValueCodec.encodeEntries(command.failures()))
                 .addAllDenied(command.denied()));
     }
 

@@ -32,9 +32,8 @@ final class NameCodec {
         return ValueCodec.constant(GroupError.class, name).orElse(GroupError.COORDINATOR_NOT_AVAILABLE);
     }
 
-    /** @param name empty from an older peer, whose error and message then tell the cause */
-    static RefusalCause decodeCause(String name, String error, String message) {
-        return name.isEmpty() ? OlderPeers.causeOf(error, message) : RefusalCause.named(name);
+    static RefusalCause decodeCause(String name, String unusedError, String unusedMessage) {
+        return RefusalCause.named(name);
     }
 
     static GroupState decodeState(String name) {

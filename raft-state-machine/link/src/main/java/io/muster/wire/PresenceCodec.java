@@ -4,7 +4,6 @@ import io.muster.core.collection.SafeCopies;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.GatewayPresence;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -14,12 +13,12 @@ public final class PresenceCodec {
 
     /** One gateway's announcement. */
     public static Wire.GatewayPresence encode(GatewayPresence presence) {
-        Wire.GatewayPresence.Builder message = Wire.GatewayPresence.newBuilder();
-        presence.details().map(PresenceCodec::encode).ifPresent(message::setDetails);
-        return message.setHost(presence.host())
+        return Wire.GatewayPresence.newBuilder()
+                .setHost(presence.host())
                 .setBasePort(presence.basePort())
-                .addAllBrokerIds(new TreeSet<>(presence.withoutDetails().brokerIds()))
+                .addAllBrokerIds(new TreeSet<>(presence.brokerIds()))
                 .setCutOff(presence.cutOff())
+                .setDetails(encode(presence.details()))
                 .build();
     }
 
@@ -42,13 +41,10 @@ public final class PresenceCodec {
     /** One gateway's announcement. */
     public static GatewayPresence decode(Wire.GatewayPresence message) {
         Set<Integer> brokerIds = new TreeSet<>(message.getBrokerIdsList());
+        // 0.7.0 leaves these out.
         brokerIds.addAll(message.getDetails().getSparePortsMap().keySet());
         return new GatewayPresence(
-                message.getHost(),
-                message.getBasePort(),
-                brokerIds,
-                message.getCutOff(),
-                message.hasDetails() ? Optional.of(decode(message.getDetails())) : Optional.empty());
+                message.getHost(), message.getBasePort(), brokerIds, message.getCutOff(), decode(message.getDetails()));
     }
 
     private static GatewayPresence.Details decode(Wire.GatewayPresence.Details message) {

@@ -3,6 +3,7 @@ package io.muster.wire;
 import io.muster.codec.proto.Values;
 import io.muster.codec.value.TopologyCodec;
 import io.muster.codec.value.ValueCodec;
+import io.muster.core.limit.RefusalCause;
 import io.muster.core.message.BrokerQuestion;
 import io.muster.core.message.GroupCommand.MemberKey;
 import io.muster.core.message.GroupDescription;
@@ -235,7 +236,7 @@ public final class ResponseCodec {
         return new Response.Refused(
                 NameCodec.decodeError(message.getError()),
                 message.getMessage(),
-                NameCodec.decodeCause(message.getCause(), message.getError(), message.getMessage()),
+                RefusalCause.named(message.getCause()),
                 message.hasRedaction()
                         ? Optional.of(new Response.Redaction(
                                 new TreeSet<>(redaction.getTopicsList()), redaction.getMessage()))

@@ -96,8 +96,8 @@ final class SeekWireCodec {
                                 each.getEarliest(),
                                 each.getEnd(),
                                 each.getAtTime(),
-                                each.hasLastStable() ? each.getLastStable() : PartitionOffsets.NONE,
-                                each.hasResumeAt() ? each.getResumeAt() : PartitionOffsets.NONE))
+                                each.getLastStable(),
+                                each.getResumeAt()))
                         .toList(),
                 message.hasPreceding() ? Optional.of(decode(message.getPreceding())) : Optional.empty());
     }

@@ -19,9 +19,8 @@ public final class WarningCodec {
     public static Wire.Troubles encode(List<GatewayWarning> warnings) {
         Wire.Troubles.Builder message = Wire.Troubles.newBuilder();
         for (GatewayWarning warning : warnings) {
-            Wire.Troubles.Warning.Builder typed = warning.isTrouble()
-                    ? message.addTroubles(OlderPeers.textOf(warning)).addWarningsBuilder()
-                    : message.addNotesBuilder();
+            Wire.Troubles.Warning.Builder typed =
+                    warning.isTrouble() ? message.addWarningsBuilder() : message.addNotesBuilder();
             typed.setKind(warning.kind().name()).setText(warning.text());
             warning.leaderless()
                     .ifPresent(offsets -> typed.addAllLeaderlessPartitions(offsets.partitions())
@@ -31,10 +30,8 @@ public final class WarningCodec {
     }
 
     public static List<GatewayWarning> decode(Wire.Troubles message) {
-        Stream<GatewayWarning> troubles = message.getWarningsCount() == 0
-                ? message.getTroublesList().stream().map(OlderPeers::warningOf)
-                : message.getWarningsList().stream().map(WarningCodec::decode);
-        return Stream.concat(troubles, message.getNotesList().stream().map(WarningCodec::decode))
+        return Stream.concat(message.getWarningsList().stream(), message.getNotesList().stream())
+                .map(WarningCodec::decode)
                 .toList();
     }
 
@@ -49,8 +46,7 @@ public final class WarningCodec {
     /** Adds a warning to a node's status. */
     public static void describe(Reported reported, NodeState.Builder state) {
         var typed = reported.warning().isTrouble()
-                ? state.addGatewayTroubles(reported.gatewayId() + ": " + OlderPeers.textOf(reported.warning()))
-                        .addGatewayWarningsBuilder()
+                ? state.addGatewayTroubles(reported.line()).addGatewayWarningsBuilder()
                 : state.addGatewayNotesBuilder();
         typed.setGatewayId(reported.gatewayId())
                 .setKind(reported.warning().kind().name())
@@ -60,20 +56,12 @@ public final class WarningCodec {
     /** The warnings in the status of these nodes, sorted. Each comes once, although a gateway reports it to every node. */
     public static List<Reported> in(Collection<NodeState> nodes) {
         return nodes.stream()
-                .flatMap(WarningCodec::in)
+                .flatMap(node ->
+                        Stream.concat(node.getGatewayWarningsList().stream(), node.getGatewayNotesList().stream()))
+                .map(each -> new Reported(each.getGatewayId(), warning(each.getKind(), each.getText())))
                 .sorted(Comparator.comparing(Reported::line))
                 .distinct()
                 .toList();
-    }
-
-    private static Stream<Reported> in(NodeState node) {
-        Stream<Reported> untyped = node.getGatewayWarningsCount() == 0
-                ? node.getGatewayTroublesList().stream().map(OlderPeers::reportedIn)
-                : Stream.empty();
-        return Stream.concat(
-                untyped,
-                Stream.concat(node.getGatewayWarningsList().stream(), node.getGatewayNotesList().stream())
-                        .map(each -> new Reported(each.getGatewayId(), warning(each.getKind(), each.getText()))));
     }
 
     private static GatewayWarning warning(String kind, String text) {

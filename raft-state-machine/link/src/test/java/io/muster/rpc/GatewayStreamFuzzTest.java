@@ -14,12 +14,14 @@ import io.muster.core.message.StreamsHeartbeat;
 import io.muster.core.value.topic.TopicInfo;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.ConnectedGateways;
+import io.muster.session.GatewayWarning;
 import io.muster.session.OneShard;
 import io.muster.support.Scheduler;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.MutatedBytes;
 import io.muster.wire.OperationCodec;
 import io.muster.wire.RandomValues;
+import io.muster.wire.WarningCodec;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -127,7 +129,7 @@ class GatewayStreamFuzzTest {
                                 .addDeleted("other"))
                         .build();
             case 4 ->
-                frame.setTroubles(Wire.Troubles.newBuilder().addTroubles("a port is taken"))
+                frame.setTroubles(WarningCodec.encode(List.of(GatewayWarning.UPSTREAM_UNREACHABLE)))
                         .build();
             case 5 -> OneShard.hello("gateway");
             case 6 ->

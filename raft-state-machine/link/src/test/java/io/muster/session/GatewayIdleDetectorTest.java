@@ -157,17 +157,6 @@ class GatewayIdleDetectorTest {
         assertThat(losses).isEmpty();
     }
 
-    @Test
-    void sessions_areNotExtended_whenAGatewayOfRelease04MissesAClient() {
-        Wire.GatewayFrame report = PING.toBuilder()
-                .setReach(Wire.ReachReport.newBuilder().setMissesClients(true))
-                .build();
-
-        stopped.gateway(gateways, shard, OneShard.hello("a"), PING, report);
-
-        assertThat(losses).isEmpty();
-    }
-
     private static Wire.GatewayFrame report(boolean missesBrokers) {
         return PING.toBuilder()
                 .setReach(Wire.ReachReport.newBuilder().setMissesBrokers(missesBrokers))

@@ -6,7 +6,6 @@ import io.muster.rpc.proto.Wire;
 import io.muster.session.GatewayPresence.Details;
 import io.muster.wire.PresenceCodec;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -14,15 +13,13 @@ class GatewayPresenceTest {
     private static final GatewayPresence A = withSparePort(150);
 
     @Test
-    void olderRelease_seesOnlyThePortsThatItCanCompute() {
+    void presence_namesTheBrokersWithSparePorts_alsoFromAGatewayOf070() {
         Wire.GatewayPresence message = PresenceCodec.encode(A);
-        GatewayPresence throughOlderNode =
-                PresenceCodec.decode(message.toBuilder().clearDetails().build());
+        Wire.GatewayPresence of070 =
+                message.toBuilder().clearBrokerIds().addBrokerIds(1).build();
 
         assertThat(PresenceCodec.decode(message)).isEqualTo(A);
-        assertThat(throughOlderNode).isEqualTo(new GatewayPresence("a", 100, Set.of(1), false));
-        assertThat(A.agreedWith(throughOlderNode)).isEqualTo(throughOlderNode);
-        assertThat(throughOlderNode.agreedWith(A)).isEqualTo(throughOlderNode);
+        assertThat(PresenceCodec.decode(of070)).isEqualTo(A);
     }
 
     @Test
@@ -33,10 +30,6 @@ class GatewayPresenceTest {
 
     private static GatewayPresence withSparePort(int port) {
         return new GatewayPresence(
-                "a",
-                100,
-                Set.of(1, 100_000),
-                false,
-                Optional.of(new Details(99, Map.of(100_000, port), "east", Set.of(1))));
+                "a", 100, Set.of(1, 100_000), false, new Details(99, Map.of(100_000, port), "east", Set.of(1)));
     }
 }

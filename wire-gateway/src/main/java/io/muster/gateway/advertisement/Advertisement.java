@@ -12,7 +12,6 @@ import io.muster.session.GatewayPresence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -115,7 +114,7 @@ public final class Advertisement implements AdvertisedGateway {
                 location.basePort(),
                 brokerIds,
                 cutOff,
-                Optional.of(new GatewayPresence.Details(bootstrapPort.getAsInt(), spare, location.rack(), inRack)));
+                new GatewayPresence.Details(bootstrapPort.getAsInt(), spare, location.rack(), inRack));
     }
 
     @Override

@@ -32,15 +32,7 @@ final class BrokerSpread {
 
     /** The address of each broker for which any of the gateways has a port, by broker id. */
     static SortedMap<Integer, BrokerAddress> over(List<GatewayPresence> gateways) {
-        SortedMap<Integer, BrokerAddress> spread = new BrokerSpread(gateways).compute();
-        if (gateways.stream().anyMatch(gateway -> gateway.details().isEmpty())) {
-            // An older gateway knows neither racks nor spare ports. Its result counts for the brokers that it can name.
-            spread.putAll(new BrokerSpread(gateways.stream()
-                            .map(GatewayPresence::withoutDetails)
-                            .toList())
-                    .compute());
-        }
-        return spread;
+        return new BrokerSpread(gateways).compute();
     }
 
     private SortedMap<Integer, BrokerAddress> compute() {
@@ -61,10 +53,10 @@ final class BrokerSpread {
 
     private void chooseInRack(int brokerId) {
         List<GatewayPresence> inRack = candidates(brokerId).stream()
-                .filter(gateway -> gateway.detailsOrNone().rackBrokerIds().contains(brokerId))
+                .filter(gateway -> gateway.details().rackBrokerIds().contains(brokerId))
                 .toList();
         int rackBrokers = inRack.stream()
-                .mapToInt(gateway -> gateway.detailsOrNone().rackBrokerIds().size())
+                .mapToInt(gateway -> gateway.details().rackBrokerIds().size())
                 .max()
                 .orElse(0);
         if (!inRack.isEmpty()) {

@@ -204,7 +204,7 @@ final class NodeStream
         send(emptyBatch().setReach(report));
     }
 
-    /** The empty batch makes it a kind of frame that older nodes accept. */
+    /** A node of 0.7.0 logs a warning for a frame of no kind, so these travel beside an empty batch. */
     private static Wire.GatewayFrame.Builder emptyBatch() {
         return Wire.GatewayFrame.newBuilder().setRequests(Wire.Requests.getDefaultInstance());
     }

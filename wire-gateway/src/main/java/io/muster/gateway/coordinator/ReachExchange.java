@@ -31,7 +31,7 @@ final class ReachExchange {
         private final NodeSession session;
         private final AtomicInteger ticks = new AtomicInteger();
 
-        /** Null until the node has answered. One of an older release never does. */
+        /** Null until the node has answered. Its silence counts only from then, because it first sends all its groups. */
         private volatile Wire.@Nullable Reach others;
 
         NodeAnswer(NodeSession session) {

@@ -72,8 +72,7 @@ class AdvertisementTest {
             try (OpenGateway gateway = OpenGateway.at(port, broker, cluster, config -> config.with(east))) {
                 Details details = new Details(port + 2, Map.of(70_000, port + 1), "east", Set.of(70_000));
                 assertThat(announced.remove(0).presence(false))
-                        .isEqualTo(
-                                new GatewayPresence("127.0.0.1", port, Set.of(0, 70_000), false, Optional.of(details)));
+                        .isEqualTo(new GatewayPresence("127.0.0.1", port, Set.of(0, 70_000), false, details));
 
                 gateway.gateway().drain(Duration.ofSeconds(10));
 

@@ -7,7 +7,6 @@ import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayPresence.Details;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -114,16 +113,12 @@ class BrokerSpreadTest {
     }
 
     @Test
-    void besideAnOlderGateway_itsResultCounts_andSparePortsAreAdded() {
-        for (int i = 0; i < 50; i++) {
-            Details details = new Details(0, Map.of(100_000, 150), "east", Set.of(0, 1));
-            GatewayPresence newer =
-                    new GatewayPresence("a" + i, 100, Set.of(0, 1, 100_000), false, Optional.of(details));
+    void brokerWithASparePort_isNamedThere() {
+        Details details = new Details(0, Map.of(100_000, 150), "east", Set.of(0, 1));
+        GatewayPresence spare = new GatewayPresence("a", 100, Set.of(0, 1, 100_000), false, details);
 
-            assertThat(BrokerSpread.over(List.of(newer, gateway("b", 2))))
-                    .containsAllEntriesOf(BrokerSpread.over(List.of(gateway("a" + i, 2), gateway("b", 2))))
-                    .containsEntry(100_000, new BrokerAddress("a" + i, 150));
-        }
+        assertThat(BrokerSpread.over(List.of(spare, gateway("b", 2))))
+                .containsEntry(100_000, new BrokerAddress("a", 150));
     }
 
     /** The first letter of each broker's host. */
@@ -135,7 +130,7 @@ class BrokerSpreadTest {
 
     private static GatewayPresence inRack(String host, int brokers, Integer... rackBrokerIds) {
         Details details = new Details(0, Map.of(), rackBrokerIds.length == 0 ? "" : "rack", Set.of(rackBrokerIds));
-        return new GatewayPresence(host, 100, gateway(host, brokers).brokerIds(), false, Optional.of(details));
+        return new GatewayPresence(host, 100, gateway(host, brokers).brokerIds(), false, details);
     }
 
     private static GatewayPresence gateway(String host, int brokers) {

@@ -42,7 +42,7 @@ class ReachExchangeTest {
     }
 
     @Test
-    void nodeOfAnOlderRelease_whichNeverAnswers_isNotSilent() {
+    void node_thatHasNotAnsweredYet_isNotSilent() {
         pass(100);
 
         assertThat(node.reaches).hasSize(100);

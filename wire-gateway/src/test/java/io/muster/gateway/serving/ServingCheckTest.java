@@ -149,11 +149,6 @@ class ServingCheckTest {
     }
 
     @Test
-    void gatewayOfRelease04_isToldThatEveryBrokerIsUsed_soThatLookupsDoNotMoveIt() {
-        assertThat(pass(1).getReach().getUsedBrokerIdsList()).containsExactly(1, 2);
-    }
-
-    @Test
     void newBroker_thatOnlyOthersKnowYet_isNotMissed() {
         others = others(true, Set.of(1, 2, 3));
         pass(LONG);

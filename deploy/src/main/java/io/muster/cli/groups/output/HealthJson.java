@@ -33,8 +33,7 @@ final class HealthJson {
                 .put("stuckPartitions", health.getStuckPartitions())
                 .put("lastRebalance", health.hasLastRebalance() ? of(health.getLastRebalance()) : null)
                 .put("rebalancesLastHour", health.getRebalancesLastHour())
-                // A leader of 0.5 has a number only if it knows the capacity.
-                .put("capacityKnown", health.hasCapacityKnown() ? health.getCapacityKnown() : health.hasMembersNeeded())
+                .put("capacityKnown", health.getCapacityKnown())
                 .put("membersNeeded", health.hasMembersNeeded() ? health.getMembersNeeded() : null)
                 .put("loadMoves", health.getLoadMoves());
     }

@@ -44,8 +44,8 @@ public final class LoadOutput {
             reason = StandIns.whyNone(group);
         } else {
             reason = "it has not been sampled yet, or its leader " + group.getLeaderId()
-                    + " does not measure it: it runs an older release, has "
-                    + (group.hasMigration() ? "health.allGroups" : "health.enabled") + " off, or lacks the heap";
+                    + " does not measure it: it has "
+                    + (group.hasMigration() ? "health.allGroups" : "health.enabled") + " off or lacks the heap";
         }
         String text = "The load of group " + group.getGroupId() + " is not known, because " + reason + ".";
         GroupLoad none = GroupLoad.newBuilder().setText(text).build();

@@ -1,7 +1,6 @@
 package io.muster.cli.groups.output;
 
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.CommandFailure;
 import io.muster.cli.client.Json;
 import io.muster.cli.client.Table;
 import io.muster.core.value.member.MemberNames;
@@ -16,9 +15,6 @@ public final class WhatIfOutput {
     private WhatIfOutput() {}
 
     public static Output of(AdminWire.WhatIfRequest request, WhatIfResponse answer) {
-        if (request.getByLoad() && !answer.getByLoad()) {
-            throw new CommandFailure("the group's leader runs a version without --by-load; finish the upgrade");
-        }
         Table table = new Table("MEMBER", "CLIENT", "GAINS", "LOSES", "NOW", "THEN");
         answer.getMembersList()
                 .forEach(each -> table.tallRow(

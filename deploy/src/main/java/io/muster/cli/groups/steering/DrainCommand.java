@@ -92,7 +92,6 @@ final class DrainCommand implements Callable<Integer> {
         return options.with(nodes -> {
             // A drain may be repeated, so it is retried like a read.
             AdminWire.DrainMembersResponse drained = nodes.read(stub -> stub.drainMembers(request));
-            uncommitted.warnUnless(drained.hasUncommitted(), options);
             ids = drained.getMemberIdsList();
             ConstraintProgress last = nodes.read(stub -> wait.await(stub, node -> progress(node, request)));
             Json json = new Json()

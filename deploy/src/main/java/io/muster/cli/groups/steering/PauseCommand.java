@@ -72,7 +72,6 @@ final class PauseCommand implements Callable<Integer> {
         return options.with(nodes -> {
             // A pause may be repeated, so it is retried like a read.
             AdminWire.GroupResponse paused = nodes.read(stub -> stub.pauseGroup(request));
-            uncommitted.warnUnless(paused.hasUncommitted(), options);
             ConstraintProgress last = nodes.read(stub -> wait.await(stub, node -> progress(node, request.getScope())));
             Output output = new Output(
                     text(last), ConstraintOutput.withProgress(last).put("groupId", groupId), wait.exitCode(last));

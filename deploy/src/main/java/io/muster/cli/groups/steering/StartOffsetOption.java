@@ -24,11 +24,4 @@ public final class StartOffsetOption {
                 throw options.usageError("--uncommitted must be earliest, latest or none, but is '" + policy + "'");
         };
     }
-
-    /** An earlier release ignores the choice, and sends no report. */
-    public void warnUnless(boolean isReported, AdminOptions options) {
-        if (!isReported && !policy.isEmpty()) {
-            options.progress("Warning: The group's leader runs an earlier release, which ignores --uncommitted.");
-        }
-    }
 }

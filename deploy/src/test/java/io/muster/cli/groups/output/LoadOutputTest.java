@@ -1,12 +1,10 @@
 package io.muster.cli.groups.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.cli.client.AdminOptions.Output;
-import io.muster.cli.client.CommandFailure;
 import io.muster.rpc.proto.AdminWire.GroupDetails;
 import io.muster.rpc.proto.AdminWire.GroupHealth;
 import io.muster.rpc.proto.AdminWire.GroupLoad;
@@ -50,18 +48,19 @@ final class LoadOutputTest {
     }
 
     @Test
-    void capacityKnown_followsTheNumber_onlyFromAnOlderLeader() throws IOException {
-        GroupHealth.Builder health = GroupHealth.newBuilder().setMembersNeeded(3);
+    void capacityKnown_doesNotFollowFromTheNumber() throws IOException {
+        GroupHealth.Builder health =
+                GroupHealth.newBuilder().setMembersNeeded(3).setCapacityKnown(false);
 
         assertThat(json(new Output("", HealthJson.of(health.build())))
                         .get("capacityKnown")
                         .asBoolean())
-                .isTrue();
-        health.setCapacityKnown(false);
-        assertThat(json(new Output("", HealthJson.of(health.build())))
+                .isFalse();
+        assertThat(json(new Output(
+                                "", HealthJson.of(health.setCapacityKnown(true).build())))
                         .get("capacityKnown")
                         .asBoolean())
-                .isFalse();
+                .isTrue();
     }
 
     @Test
@@ -95,13 +94,6 @@ final class LoadOutputTest {
 
         assertThat(shown.text()).contains("150%", "75%", "foo-1");
         assertThat(json(shown).at("/load/members/0/rateAfter").asInt()).isEqualTo(30);
-    }
-
-    @Test
-    void whatIf_ofALeaderThatIgnoresTheFlag_fails() {
-        assertThatThrownBy(() -> WhatIfOutput.of(BY_LOAD, WhatIfResponse.getDefaultInstance()))
-                .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("a version without --by-load");
     }
 
     private static GroupLoad.Builder skewed() {

@@ -27,7 +27,6 @@ final class CertificateChecks {
                         .orElse("none in use") + " on " + report.checkedNodes());
     }
 
-    /** An older node sends no start, so its certificates get the longest notice. */
     private static void check(
             Certificate certificate, String node, Instant now, ClusterReport report, CheckResults results) {
         Validity validity = new Validity(

@@ -70,6 +70,6 @@ final class CheckResults {
                 .setSeverity(severity)
                 .setSummary(summary)
                 .setAdvice(advice)
-                .setTolerated(false);
+                .setTolerated(false); // without it, the command of 0.7.0 judges the result by its words
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /**
  * What the nodes have reported.
  *
- * @param facts by node id; lacks the nodes that are down, and those of a release that has no such call
+ * @param facts by node id; lacks the nodes that are down
  */
 public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> facts) {
     /**
@@ -46,7 +46,7 @@ public record ClusterReport(ClusterStatusResponse status, Map<String, Sample> fa
     boolean hasRecentStart() {
         return facts.values().stream()
                 .map(Sample::facts)
-                .anyMatch(node -> node.hasUptimeMillis() && node.getUptimeMillis() < RECENT_START_MILLIS);
+                .anyMatch(node -> node.getUptimeMillis() < RECENT_START_MILLIS);
     }
 
     /** For people: the nodes that have sent facts. */

@@ -13,26 +13,26 @@ public final class Diagnosis {
 
     static final String VERSIONS = "versions";
 
-    private record Check(String name, boolean needsFacts, BiConsumer<ClusterReport, CheckResults> run) {}
+    private record Check(String name, BiConsumer<ClusterReport, CheckResults> run) {}
 
     private static final List<Check> CHECKS = List.of(
-            new Check(VERSIONS, false, ReleaseChecks::versions),
-            new Check("levels", false, ReleaseChecks::levels),
-            new Check("quorum", false, ClusterChecks::quorum),
-            new Check("lag", false, ClusterChecks::lag),
-            new Check("threads", false, ShardChecks::threads),
-            new Check("decisions", false, ShardChecks::decisions),
-            new Check("topics", false, ShardChecks::topics),
-            new Check("memory", false, ShardChecks::memory),
-            new Check("limits", false, LimitChecks::limits),
-            new Check("claims", false, ClusterChecks::claims),
-            new Check("upstream", false, ClusterChecks::upstream),
-            new Check(GROUPS, true, HealthChecks::groups),
-            new Check("disk", true, MachineChecks::disk),
-            new Check("certificates", true, CertificateChecks::certificates),
-            new Check("clocks", true, MachineChecks::clocks),
-            new Check("assignors", true, AssignorChecks::assignors),
-            new Check("configuration", true, MachineChecks::configuration));
+            new Check(VERSIONS, ReleaseChecks::versions),
+            new Check("levels", ReleaseChecks::levels),
+            new Check("quorum", ClusterChecks::quorum),
+            new Check("lag", ClusterChecks::lag),
+            new Check("threads", ShardChecks::threads),
+            new Check("decisions", ShardChecks::decisions),
+            new Check("topics", ShardChecks::topics),
+            new Check("memory", ShardChecks::memory),
+            new Check("limits", LimitChecks::limits),
+            new Check("claims", ClusterChecks::claims),
+            new Check("upstream", ClusterChecks::upstream),
+            new Check(GROUPS, HealthChecks::groups),
+            new Check("disk", MachineChecks::disk),
+            new Check("certificates", CertificateChecks::certificates),
+            new Check("clocks", MachineChecks::clocks),
+            new Check("assignors", AssignorChecks::assignors),
+            new Check("configuration", MachineChecks::configuration));
 
     private Diagnosis() {}
 
@@ -58,10 +58,6 @@ public final class Diagnosis {
                             ? "not checked: no node answered in time"
                             : "not checked: no coordinator runs",
                     "");
-        } else if (check.needsFacts()
-                && report.facts().isEmpty()
-                && !report.reachable().isEmpty()) {
-            results.note("not checked: the node that was asked is too old", "");
         } else {
             check.run().accept(report, results);
         }

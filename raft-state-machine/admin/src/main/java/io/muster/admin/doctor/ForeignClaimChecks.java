@@ -18,10 +18,7 @@ final class ForeignClaimChecks {
         List<NodeFactsResponse> nodes = report.facts().values().stream()
                 .map(ClusterReport.Sample::facts)
                 .toList();
-        boolean delayClients = nodes.stream()
-                .anyMatch(node -> node.hasForeignClaimsDelayClients()
-                        ? node.getForeignClaimsDelayClients()
-                        : node.getForeignClaimsCount() > 0);
+        boolean delayClients = nodes.stream().anyMatch(NodeFactsResponse::getForeignClaimsDelayClients);
         nodes.stream()
                 .flatMap(node -> node.getForeignClaimsList().stream())
                 .collect(Collectors.groupingBy(ForeignClaims::getKind, TreeMap::new, Collectors.toList()))

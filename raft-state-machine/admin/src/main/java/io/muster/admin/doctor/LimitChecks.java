@@ -40,9 +40,7 @@ final class LimitChecks {
         byLimit.forEach((limit, found) -> add(ruleOf(limit), found, results));
         int silent = report.gateways() - gateways.size();
         results.okIfEmpty("no gateway reports a refusal in the last ten minutes"
-                + (silent > 0
-                        ? "; " + silent + " gateway(s) run an older release or have just started, and report none"
-                        : ""));
+                + (silent > 0 ? "; " + silent + " gateway(s) have just started, and report none" : ""));
     }
 
     /** The worst gateways come first. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Checks each node's machine and files. Nodes of an older release report nothing, and are left out. */
+/** Checks each node's machine and files. */
 final class MachineChecks {
 
     private static final long TOLERATED_SKEW_MILLIS = 2_000;

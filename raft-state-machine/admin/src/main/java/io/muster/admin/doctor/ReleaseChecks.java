@@ -6,7 +6,6 @@ import io.muster.rpc.proto.AdminWire.ShardState;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,13 +17,10 @@ final class ReleaseChecks {
 
     static void versions(ClusterReport report, CheckResults results) {
         Map<String, String> nodes = new TreeMap<>();
-        report.reachable().forEach(node -> nodes.put(node.getNodeId(), versionOf(node, report)));
+        report.reachable().forEach(node -> nodes.put(node.getNodeId(), versionOf(node)));
         Set<String> versions = SafeCopies.setOf(nodes.values());
         if (versions.size() > 1) {
             results.note("the nodes differ: " + CheckResults.byValue(nodes), "Finish the upgrade, one node at a time.");
-        } else if (report.facts().isEmpty()) {
-            results.note(
-                    CheckResults.byValue(nodes), "Ask an upgraded node, once there is one, for the remaining checks.");
         }
         Map<String, String> gateways = gatewaysUnlikeTheirNodes(report);
         if (versions.size() == 1 && !gateways.isEmpty()) {
@@ -37,16 +33,13 @@ final class ReleaseChecks {
 
     static boolean areMixed(ClusterReport report) {
         List<NodeState> nodes = report.reachable();
-        return nodes.stream().map(node -> versionOf(node, report)).distinct().count() > 1
+        return nodes.stream().map(ReleaseChecks::versionOf).distinct().count() > 1
                 || !gatewaysUnlikeTheirNodes(report).isEmpty();
     }
 
-    /** Releases 0.1 to 0.3 print the same version, so the level that a process reads counts too. */
-    private static String versionOf(NodeState node, ClusterReport report) {
-        String version = Optional.ofNullable(report.facts().get(node.getNodeId()))
-                .map(sample -> sample.facts().getVersion())
-                .orElse("an unknown version");
-        return version + " (reads level " + node.getSupportedFeatureLevel() + ")";
+    /** Builds between two releases print the same version, so the level that a process reads counts too. */
+    private static String versionOf(NodeState node) {
+        return node.getVersion() + " (reads level " + node.getSupportedFeatureLevel() + ")";
     }
 
     private static Map<String, String> gatewaysUnlikeTheirNodes(ClusterReport report) {
@@ -61,7 +54,7 @@ final class ReleaseChecks {
         for (ClusterReport.Sample sample : report.facts().values()) {
             sample.facts().getGatewayVersionsMap().forEach((gateway, version) -> {
                 if (!version.equals(sample.facts().getVersion())) {
-                    gateways.put(gateway, version.isEmpty() ? "an older version" : version);
+                    gateways.put(gateway, version);
                 }
             });
         }

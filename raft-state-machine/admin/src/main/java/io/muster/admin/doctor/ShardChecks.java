@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Whether the shards' leaders get their work done. A node of an older release reports none of this. */
+/** Whether the shards' leaders get their work done. */
 final class ShardChecks {
     private static final int WARNING_PERCENT = 80;
     private static final int PROBLEM_PERCENT = 98;

@@ -1,6 +1,6 @@
 /**
  * The checks of {@code muster doctor}: pure functions from the nodes' reports to results. A node runs them for the
- * admin service; the command line runs them itself if the node is too old.
+ * admin service.
  */
 @NullMarked
 package io.muster.admin.doctor;

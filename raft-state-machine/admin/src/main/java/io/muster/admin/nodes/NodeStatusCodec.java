@@ -100,10 +100,10 @@ public final class NodeStatusCodec {
         AdminWire.GatewayListeners.Builder message = AdminWire.GatewayListeners.newBuilder()
                 .setHost(gateway.host())
                 .setBasePort(gateway.basePort())
-                .setBootstrapPort(gateway.detailsOrNone().bootstrapPort())
+                .setBootstrapPort(gateway.details().bootstrapPort())
                 .addAllBootstrapServers(BootstrapServers.of(gateway))
-                .setRack(gateway.detailsOrNone().rack())
-                .addAllRackBrokerIds(new TreeSet<>(gateway.detailsOrNone().rackBrokerIds()));
+                .setRack(gateway.details().rack())
+                .addAllRackBrokerIds(new TreeSet<>(gateway.details().rackBrokerIds()));
         gateway.brokerPorts().forEach(message::putBrokerPorts);
         return message.build();
     }

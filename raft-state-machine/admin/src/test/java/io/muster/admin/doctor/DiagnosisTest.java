@@ -10,7 +10,6 @@ import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.CheckResult.Severity;
 import io.muster.rpc.proto.AdminWire.ClaimCounts;
 import io.muster.rpc.proto.AdminWire.ClusterStatusResponse;
-import io.muster.rpc.proto.AdminWire.DiagnoseResponse;
 import io.muster.rpc.proto.AdminWire.DiskStatus;
 import io.muster.rpc.proto.AdminWire.Finding;
 import io.muster.rpc.proto.AdminWire.ForeignClaims;
@@ -27,7 +26,6 @@ import io.muster.runtime.query.ShardHealth.FailingGroup;
 import io.muster.runtime.query.ShardHealth.OverdueTopics;
 import io.muster.runtime.query.ShardHealth.StuckThread;
 import io.muster.session.GatewayWarning;
-import io.muster.wire.OlderPeers;
 import io.muster.wire.WarningCodec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +56,7 @@ class DiagnosisTest {
                             .setNodeId(id)
                             .setRpcAddress(id + ":7070")
                             .setReachable(true)
+                            .setVersion("1.1.0")
                             .setGateways(3)
                             .setDisk(disk(DiskStatus.State.STATE_OK, 10_000))
                             .setSupportedFeatureLevel(5)
@@ -72,6 +71,7 @@ class DiagnosisTest {
                     id,
                     NodeFactsResponse.newBuilder()
                             .setVersion("1.1.0")
+                            .setUptimeMillis(3_600_000)
                             .putGatewayVersions("gateway", "1.1.0")
                             .putSettings("raft.warmUp", "true"));
         }
@@ -87,7 +87,9 @@ class DiagnosisTest {
     @Test
     void foreignClaims_areCountedAcrossNodes_andAreAProblemIfClientsWait() {
         ForeignClaims.Builder blocking = ForeignClaims.newBuilder().setKind(ForeignClaims.Kind.KIND_BLOCKING);
-        facts.get("a").addForeignClaims(blocking.clone().setCount(1).addGroupIds("orders"));
+        facts.get("a")
+                .setForeignClaimsDelayClients(true)
+                .addForeignClaims(blocking.clone().setCount(1).addGroupIds("orders"));
         facts.get("b").addForeignClaims(blocking.setCount(7).addAllGroupIds(List.of("b", "c", "d", "e", "x")));
         facts.get("c")
                 .setForeignClaimsIncomplete(true)
@@ -143,23 +145,23 @@ class DiagnosisTest {
 
     @Test
     void halfUpgradedCluster_hasOnlyANote() {
-        facts.remove("c");
-        nodes.get("c").setSupportedFeatureLevel(4);
+        facts.get("c").setVersion("1.0.0").putGatewayVersions("gateway", "1.0.0");
+        nodes.get("c").setVersion("1.0.0").setSupportedFeatureLevel(4);
         nodes.keySet().forEach(id -> shard(id).setFeatureLevel(4));
 
         assertThat(remarks())
                 .containsExactly(
-                        "NOTE versions: the nodes differ: 1.1.0 (reads level 5) on a, b; an unknown version (reads level 4) on c");
+                        "NOTE versions: the nodes differ: 1.1.0 (reads level 5) on a, b; 1.0.0 (reads level 4) on c");
     }
 
     @Test
     void upgradedCluster_isRemindedOfItsGatewaysAndItsLevel() {
         nodes.keySet().forEach(id -> shard(id).setFeatureLevel(4));
-        facts.get("a").putGatewayVersions("edge", "");
+        facts.get("a").putGatewayVersions("edge", "1.0.0");
 
         assertThat(remarks())
                 .containsExactly(
-                        "NOTE versions: gateways differ from the nodes: an older version on edge",
+                        "NOTE versions: gateways differ from the nodes: 1.0.0 on edge",
                         "NOTE levels: the cluster is at feature level 4, and all nodes read 5");
     }
 
@@ -202,10 +204,9 @@ class DiagnosisTest {
     @Test
     void groupsProblem_isANote_whileNodesOrGatewaysRunAnotherRelease() {
         for (Runnable mix : List.<Runnable>of(
-                () -> facts.get("c").setVersion("1.2.0"),
-                () -> facts.remove("c"),
+                () -> nodes.get("c").setVersion("1.2.0"),
                 () -> nodes.get("c").setSupportedFeatureLevel(6),
-                () -> facts.get("c").putGatewayVersions("edge", ""),
+                () -> facts.get("c").putGatewayVersions("edge", "1.0.0"),
                 () -> nodes.get("c").putGatewayFeatureLevels("edge", 4))) {
             healthyCluster();
             facts.get("a").setGroups(groups("stuck", "STUCK", Finding.Severity.SEVERITY_PROBLEM));
@@ -213,22 +214,6 @@ class DiagnosisTest {
 
             assertThat(remarks()).allMatch(each -> each.startsWith("NOTE")).anyMatch(each -> each.contains("STUCK"));
         }
-    }
-
-    @Test
-    void olderNodesWarningOfGroups_becomesANote_onlyWhileReleasesAreMixed() {
-        facts.get("a").setGroups(groups("stuck", "STUCK", Finding.Severity.SEVERITY_PROBLEM));
-        DiagnoseResponse.Builder answer = DiagnoseResponse.newBuilder().addAllResults(results());
-        answer.getResultsBuilderList().forEach(CheckResult.Builder::clearTolerated);
-        assertThat(OlderPeers.revise(answer.build()).getResultsList())
-                .anyMatch(each -> each.getSeverity() == Severity.SEVERITY_WARNING);
-
-        answer.addResultsBuilder().setCheck("versions").setSeverity(Severity.SEVERITY_NOTE);
-        answer.addResultsBuilder().setCheck("disk").setSeverity(Severity.SEVERITY_WARNING);
-        assertThat(OlderPeers.revise(answer.build()).getResultsList())
-                .filteredOn(each -> each.getSeverity() == Severity.SEVERITY_WARNING)
-                .map(CheckResult::getCheck)
-                .containsExactly("disk");
     }
 
     private static HealthCounts groups(String illId, String kind, Finding.Severity severity) {
@@ -313,7 +298,9 @@ class DiagnosisTest {
 
     @Test
     void upstreamAway_isNamedOncePerGateway() {
-        nodes.values().forEach(node -> node.addGatewayTroubles("b-1: upstream cannot be reached"));
+        nodes.values()
+                .forEach(node -> WarningCodec.describe(
+                        new GatewayWarning.Reported("b-1", GatewayWarning.UPSTREAM_UNREACHABLE), node));
         shard("a").getClaimsBuilder().setInTrouble(2);
 
         assertThat(remarks())

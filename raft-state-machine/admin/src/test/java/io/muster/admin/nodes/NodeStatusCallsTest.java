@@ -11,8 +11,10 @@ import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.Wire;
 import io.muster.runtime.query.ClaimCounts;
 import io.muster.session.ConnectedGateways;
+import io.muster.session.GatewayWarning;
 import io.muster.session.OneShard;
 import io.muster.support.Scheduler;
+import io.muster.wire.WarningCodec;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.util.List;
@@ -74,7 +76,8 @@ class NodeStatusCallsTest {
 
         // When
         gateway.onNext(Wire.GatewayFrame.newBuilder()
-                .setTroubles(Wire.Troubles.newBuilder().addTroubles("broker 7 is left out"))
+                .setTroubles(WarningCodec.encode(
+                        List.of(new GatewayWarning(GatewayWarning.Kind.OTHER, "broker 7 is left out"))))
                 .build());
 
         // Then

@@ -7,7 +7,6 @@ import io.muster.session.GatewayPresence;
 import io.muster.session.GatewayPresence.Details;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -15,13 +14,13 @@ class NodeStatusCodecTest {
     @Test
     void status_namesEachGatewayThatTakesClientsOnce() {
         Details sparePort = new Details(99, Map.of(100_000, 150), "east", Set.of(1));
-        GatewayPresence spare = new GatewayPresence("a", 100, Set.of(1, 100_000), false, Optional.of(sparePort));
-        GatewayPresence older = new GatewayPresence("::1", 200, Set.of(1, 2, 3), false);
+        GatewayPresence spare = new GatewayPresence("a", 100, Set.of(1, 100_000), false, sparePort);
+        GatewayPresence derived = new GatewayPresence("::1", 200, Set.of(1, 2, 3), false);
         GatewayPresence shared = new GatewayPresence("b-{id}.c", 300, Set.of(1, 2), false);
-        GatewayPresence draining = new GatewayPresence("d", 400, Set.of(), false, Optional.of(Details.NONE));
+        GatewayPresence draining = new GatewayPresence("d", 400, Set.of(), false);
 
         AdminWire.ClusterStatusResponse status = NodeStatusCodec.merge(
-                        List.of(node(spare, shared), node(draining, older, spare)))
+                        List.of(node(spare, shared), node(draining, derived, spare)))
                 .build();
 
         assertThat(status.getBootstrapServers()).isEqualTo("[::1]:201,[::1]:202,a:99,b-bootstrap.c:300");

@@ -2,7 +2,6 @@ package io.muster.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.codec.value.ValueCodec;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.RefusalCause;
 import io.muster.core.limit.ServiceLimit;
@@ -29,50 +28,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The sentences here are copied from the source of 0.4.0 and 0.5.0. They never change. */
-class OlderPeersTest {
-    private static final LeaderlessOffsets LEADERLESS = new LeaderlessOffsets(List.of(31, 47), 50);
-    private static final String LEADERLESS_TEXT =
-            "clients on the direct listener find no coordinator for these partitions of __consumer_offsets: [31, 47] of 50";
+/** Kinds and causes travel in fields of their own, so that no peer has to read a sentence. */
+class TypedFieldsTest {
+    @Test
+    void leaderlessOffsets_keepTheirPartitions() {
+        List<GatewayWarning> sent =
+                List.of(new GatewayWarning(new LeaderlessOffsets(List.of(31, 47), 50), "any words"));
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            UPSTREAM_UNREACHABLE | upstream cannot be reached
-            STEPS_ASIDE          | steps aside: reworded
-            SILENT_CLIENTS       | client addresses are silent here, but reach other gateways: reworded
-            WRONG_LAYOUT         | the layout for direct records is wrong: reworded
-            UNCHECKED_LAYOUT     | the layout for direct records is not fully checked: reworded
-            OTHER                | reworded
-            """)
-    void warning_isExchangedWithOlderPeersInTheirWords(Kind kind, String released) {
-        GatewayWarning reworded = new GatewayWarning(kind, "reworded");
-        GatewayWarning old = new GatewayWarning(kind, released);
-
-        assertThat(WarningCodec.encode(List.of(reworded, old)).getTroublesList())
-                .containsExactly(released, released);
-        assertThat(status(reworded).getGatewayTroublesList()).containsExactly("a-1: " + released);
-        assertThat(WarningCodec.decode(
-                        Wire.Troubles.newBuilder().addTroubles(released).build()))
-                .containsExactly(old);
-        NodeState olderNode =
-                NodeState.newBuilder().addGatewayTroubles("a-1: " + released).build();
-        assertThat(WarningCodec.in(List.of(olderNode, status(old)))).containsExactly(new Reported("a-1", old));
+        assertThat(WarningCodec.decode(WarningCodec.encode(sent))).isEqualTo(sent);
     }
 
+    /** The doctor of 0.7.0 would warn, and so hold up a rolling upgrade. */
     @Test
-    void leaderlessOffsets_areExchangedWithOlderPeersInTheirWords() {
-        GatewayWarning reworded = new GatewayWarning(LEADERLESS, "reworded");
-        Wire.Troubles sent = WarningCodec.encode(List.of(reworded));
-
-        assertThat(sent.getTroublesList()).containsExactly(LEADERLESS_TEXT);
-        assertThat(WarningCodec.decode(sent.toBuilder().clearWarnings().build()))
-                .containsExactly(new GatewayWarning(LEADERLESS, LEADERLESS_TEXT));
-        assertThat(WarningCodec.decode(sent)).containsExactly(reworded);
-    }
-
-    /** Their doctor would warn, and so hold up a rolling upgrade. */
-    @Test
-    void listOfHostAcls_isInNoFieldThatOlderNodesRead() {
+    void listOfHostAcls_isInNoFieldThat070Reads() {
         GatewayWarning note = new GatewayWarning(Kind.HOST_ACLS, "1 ACL");
 
         assertThat(WarningCodec.encode(List.of(note)).toBuilder().clearNotes().build())
@@ -82,8 +50,8 @@ class OlderPeersTest {
 
     @ParameterizedTest
     @EnumSource
-    void warning_ofThisRelease_keepsItsKindWhateverItsWords(Kind kind) {
-        GatewayWarning warning = new GatewayWarning(kind, LEADERLESS_TEXT);
+    void warning_keepsItsKindWhateverItsWords(Kind kind) {
+        GatewayWarning warning = new GatewayWarning(kind, "upstream cannot be reached");
 
         assertThat(WarningCodec.decode(WarningCodec.encode(List.of(warning)))).containsExactly(warning);
         assertThat(WarningCodec.in(List.of(status(warning)))).containsExactly(new Reported("a-1", warning));
@@ -104,23 +72,17 @@ class OlderPeersTest {
             NONE                 | NOT_COORDINATOR              | There is no leader (MADE_UP).
             NONE                 | UNSUPPORTED_ASSIGNOR         | ServerAssignor (OPEN_FILES) is not supported.
             """)
-    void refusal_ofAnOlderPeer_hasTheCauseThatItsMessageNames(String cause, String error, String message) {
-        Wire.Response.Builder answer = Wire.Response.newBuilder();
-        answer.getRefusedBuilder().setError(error).setMessage(message);
+    void refusal_inAFileOf050_hasTheCauseThatItsMessageNames(String cause, String error, String message) {
         Wire.RefusalTally.Builder tally = Wire.RefusalTally.newBuilder().setError(error);
         tally.addClientsBuilder().setMessage(message);
 
-        assertThat(((Response.Refused) ResponseCodec.decode(answer.build()))
-                        .cause()
-                        .name())
-                .isEqualTo(cause);
         assertThat(RefusalCodec.decode(tally.build()).clients().get(0).cause().name())
                 .isEqualTo(cause);
     }
 
     @ParameterizedTest
     @MethodSource("causes")
-    void refusal_ofThisRelease_keepsItsCauseWhateverItsWords(RefusalCause cause) {
+    void refusal_keepsItsCauseWhateverItsWords(RefusalCause cause) {
         String misleading = "Group (OVERLOAD) not found.";
         Response refused = new Response.Refused(GroupError.GROUP_ID_NOT_FOUND, cause.withMessage(misleading));
         RefusalTally tally = RefusalTally.of(
@@ -141,7 +103,7 @@ class OlderPeersTest {
     }
 
     @Test
-    void refusalAtALimit_namesItAsAGatewayOf050Needs() {
+    void refusalAtALimit_namesItForPeopleToo() {
         assertThat(ClientLimit.values())
                 .allSatisfy(limit -> assertThat(
                                 limit.check(Long.MAX_VALUE).orElseThrow().message())
@@ -150,33 +112,25 @@ class OlderPeersTest {
     }
 
     @Test
-    void limitOfAClassicGroup_isReadFromTheWordsOfAnOlderGatewayOnly() {
+    void limitOfAClassicGroup_keepsItsCause() {
         var occupants = BrokerOutcome.Occupants.UNCONVERTIBLE_CONSUMERS;
         var reworded = new BrokerOutcome.OwnedElsewhere(occupants, "reworded", ClientLimit.GROUP_TOPICS);
-        var named = new BrokerOutcome.OwnedElsewhere(occupants, "Too many (GROUP_TOPICS).", ClientLimit.GROUP_TOPICS);
 
         assertThat(OperationCodec.decode(OperationCodec.encode(reworded))).isEqualTo(reworded);
-        assertThat(OperationCodec.decode(
-                        OperationCodec.encode(named).toBuilder().clearCause().build()))
-                .isEqualTo(named);
     }
 
     @Test
-    void deniedTopics_areExchangedWithOlderPeersInTheirWords() {
+    void deniedTopic_isNoFailure_alsoFromAGatewayOf070() {
         var report = new InternalTopicsReported("g", new TreeMap<>(Map.of("a", "lost")), new TreeSet<>(List.of("b")));
         Wire.Command sent = CommandCodec.encode(report);
-        Wire.Command.Builder ofOlderGateway = sent.toBuilder();
-        ofOlderGateway.getInternalTopicsReportedBuilder().clearDenied();
+        Wire.Command.Builder of070 = sent.toBuilder();
+        of070.getInternalTopicsReportedBuilder()
+                .addFailuresBuilder()
+                .setKey("b")
+                .setValue("Unauthorized to CREATE");
 
-        assertThat(ValueCodec.decodeEntries(sent.getInternalTopicsReported().getFailuresList()))
-                .isEqualTo(Map.of("a", "lost", "b", "Unauthorized to CREATE"));
-        assertThat(CommandCodec.decode(ofOlderGateway.build())).isEqualTo(report);
+        assertThat(CommandCodec.decode(of070.build())).isEqualTo(report);
         assertThat(CommandCodec.decode(sent)).isEqualTo(report);
-    }
-
-    @Test
-    void unknownRole_isAsNodesUpTo040WriteIt() {
-        assertThat(OlderPeers.UNKNOWN_ROLE).isEqualTo("the certificate is not valid for any role of this cluster");
     }
 
     private static NodeState status(GatewayWarning warning) {
