@@ -88,7 +88,7 @@ final class PendingOperations {
             Consumer<BrokerOutcome> report) {
         long operationId = ++lastOperationId;
         long timeoutMillis = timeoutMillis(operation);
-        ClaimMarks marks = claimMarks(groupId);
+        ClaimMarks marks = shards.claimMarks(shards.shardOf(groupId));
         RequestedOperation task = new RequestedOperation(
                 operationId, groupId, termOf(groupId), timeoutMillis - AHEAD_MILLIS, operation, marks, requester);
         Future<?> deadline = timer.after(timeoutMillis, () -> onReport(gateway, operationId, TOO_LATE));
@@ -147,10 +147,6 @@ final class PendingOperations {
     /** Whether an operation other than a first join has been under way at the gateway for long. */
     synchronized boolean isSlow(ConnectedGateway gateway) {
         return operationsOf(gateway).isSlow(timer.nanoTime());
-    }
-
-    ClaimMarks claimMarks(String groupId) {
-        return shards.claimMarks(shards.shardOf(groupId));
     }
 
     private static long timeoutMillis(BrokerOperation operation) {

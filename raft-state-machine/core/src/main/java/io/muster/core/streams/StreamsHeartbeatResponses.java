@@ -76,7 +76,7 @@ final class StreamsHeartbeatResponses {
                 && arrival.mayWait()
                 && MemberSteps.mayHold(draft, heartbeat)
                 && isUntouched(draft, before, heartbeat);
-        CurrentSet after = TaskEpochs.afterStep(draft, before.current(), step.current());
+        CurrentSet after = TaskEpochs.afterStep(before.current(), step.current());
         if (MemberSteps.take(draft, index, before, after, waits)) {
             noteUnconfirmed(draft, heartbeat, before, after.assigned().active());
             prepared.add(new Prepared(index, heartbeat, response(draft, heartbeat, before, topologies)));

@@ -206,7 +206,7 @@ record StreamsMembership(ClaimRules claims) {
                 wasAway ? 0 : before.previousMemberEpoch(),
                 inherited(draft, heartbeat, member),
                 TaskAssignment.EMPTY);
-        CurrentSet after = TaskEpochs.afterJoin(draft, heartbeat, member, resumed);
+        CurrentSet after = TaskEpochs.afterJoin(heartbeat, member, resumed);
         if (!after.equals(before)) {
             draft.emit(after);
             draft.cancel(new TimerKey(TimerKey.Kind.REBALANCE, member.id()));
@@ -262,7 +262,7 @@ record StreamsMembership(ClaimRules claims) {
                 0,
                 new TaskAssignment(safe, inherited.standby(), inherited.warmup()),
                 TaskAssignment.EMPTY);
-        draft.emit(TaskEpochs.afterJoin(draft, heartbeat, predecessor, current));
+        draft.emit(TaskEpochs.afterJoin(heartbeat, predecessor, current));
         change(draft, heartbeat, renamed, StreamsMemberProfiles.updated(renamed, heartbeat));
         StreamsParking.inherit(draft, heartbeat, predecessor, constraints);
         PendingMoves.onReplaced(draft, predecessor.id(), heartbeat.memberId());

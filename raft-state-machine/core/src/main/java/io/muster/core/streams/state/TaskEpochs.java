@@ -3,7 +3,6 @@ package io.muster.core.streams.state;
 import io.muster.core.collection.Partitions;
 import io.muster.core.message.StreamsGroupRecord.CurrentSet;
 import io.muster.core.message.StreamsHeartbeat;
-import io.muster.core.state.GroupDraft;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -14,20 +13,19 @@ public final class TaskEpochs {
     private TaskEpochs() {}
 
     /** The member's next record, with the epochs of its tasks. A step that changes nothing else returns the record that it has. */
-    public static CurrentSet afterStep(GroupDraft draft, CurrentSet before, CurrentSet after) {
-        return withoutEpochs(after).equals(withoutEpochs(before)) ? before : withEpochs(draft, before, after);
+    public static CurrentSet afterStep(CurrentSet before, CurrentSet after) {
+        return withoutEpochs(after).equals(withoutEpochs(before)) ? before : withEpochs(before, after);
     }
 
     /**
      * The record of a member that rejoins, or of a static member's successor. In another topology the same task may read other topics,
      * so its epoch starts again.
      */
-    public static CurrentSet afterJoin(
-            GroupDraft draft, StreamsHeartbeat join, StreamsMember before, CurrentSet after) {
+    public static CurrentSet afterJoin(StreamsHeartbeat join, StreamsMember before, CurrentSet after) {
         return Objects.requireNonNull(join.topology()).epoch()
                         == before.profile().topologyEpoch()
-                ? afterStep(draft, before.current(), after)
-                : withEpochs(draft, withoutEpochs(before.current()), after);
+                ? afterStep(before.current(), after)
+                : withEpochs(withoutEpochs(before.current()), after);
     }
 
     /**
@@ -44,7 +42,7 @@ public final class TaskEpochs {
     }
 
     /** A task that was pending revocation has been given up, so it counts as new if it comes back. */
-    private static CurrentSet withEpochs(GroupDraft draft, CurrentSet before, CurrentSet after) {
+    private static CurrentSet withEpochs(CurrentSet before, CurrentSet after) {
         Partitions<String> held =
                 after.assigned().active().plus(after.pendingRevocation().active());
         Partitions<String> kept = held.intersect(before.assigned().active());
