@@ -1,5 +1,10 @@
 package io.muster;
 
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -19,6 +24,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.state.DecisionClock;
 import io.muster.core.state.DecisionContext;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -222,7 +228,16 @@ final class ArchitectureTest {
                     "java.util.stream",
                     "java.util.regex",
                     "org.jspecify..",
-                    "com.google.re2j"));
+                    "com.google.re2j")
+                    .or(equivalentTo(InetAddress.class)));
+
+    @ArchTest
+    static final ArchRule core_looksNoAddressUp = noClasses()
+            .that()
+            .resideInAPackage(CORE)
+            .should()
+            .accessTargetWhere(targetOwner(equivalentTo(InetAddress.class))
+                    .and(not(target(nameMatching("ofLiteral|getAddress")))));
 
     @ArchTest
     static final ArchRule core_readsNoClockAndNoRandom = noClasses()

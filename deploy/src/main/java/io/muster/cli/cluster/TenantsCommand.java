@@ -10,6 +10,7 @@ import io.muster.rpc.proto.AdminWire.ListTenantsResponse;
 import io.muster.rpc.proto.AdminWire.Tenant;
 import io.muster.runtime.log.TenantLimit;
 import io.muster.support.ByteSizes;
+import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,13 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code muster tenants}. */
 @Command(name = "tenants", description = "Shows and limits what the groups of a principal or an address take.")
 public final class TenantsCommand {
-    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-    private static final String HEXTET = "(0|[1-9a-f][0-9a-f]{0,3})";
-
-    /** A principal without a wildcard, or an address as Java writes it. */
-    private static final Pattern POSSIBLE =
-            Pattern.compile("User:(?!ANONYMOUS$)[^*\\s]([^*]*[^*\\s])?|/(?!0\\.0\\.0\\.0)(" + OCTET + "\\.){3}" + OCTET
-                    + "|/(" + HEXTET + ":){7}" + HEXTET + "(%.+)?");
+    private static final Pattern PRINCIPAL = Pattern.compile("User:(?!ANONYMOUS$)[^*\\s]([^*]*[^*\\s])?");
 
     private static final String TENANT = "As tenants list shows it: User:alice or /10.0.0.1.";
 
@@ -110,8 +105,19 @@ public final class TenantsCommand {
         });
     }
 
+    /** Whether it is a principal without a wildcard, or an address as Java writes it. */
     static boolean isPossible(String tenant) {
-        return POSSIBLE.matcher(tenant).matches();
+        if (!tenant.startsWith("/")) {
+            return PRINCIPAL.matcher(tenant).matches();
+        }
+        // A zone is the name of an interface on the gateway's machine.
+        String literal = tenant.substring(1).replaceFirst("^(.*:.*?)%.+", "$1");
+        try {
+            InetAddress address = InetAddress.ofLiteral(literal);
+            return !address.isAnyLocalAddress() && address.getHostAddress().equals(literal);
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
     }
 
     private static Output show(ListTenantsResponse list) {

@@ -1,6 +1,9 @@
 package io.muster.core.value.member;
 
+import java.net.InetAddress;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * An IP address, or those that share its first bits.
@@ -9,61 +12,58 @@ import java.util.Optional;
  * @param length the bits of a whole address
  */
 public record AddressRange(String prefix, int length) {
-    private static final int V4_BITS = 32;
-    private static final int V6_BITS = 128;
+    /** {@link InetAddress#ofLiteral} would also take {@code 10.2} for 10.0.0.2, and read the machine's interfaces for a zone. */
+    private static final Pattern FORM = Pattern.compile(
+            "(?<address>\\d{1,4}(\\.\\d{1,4}){3}|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,8})(/(?<kept>\\d{1,4}))?");
+
+    private static final Pattern LEADING_ZEROS = Pattern.compile("\\b0+\\B");
+
+    /** The first bits of an IPv4-mapped address, which {@code ofLiteral} drops. */
+    private static final String MAPPED = "0".repeat(80) + "1".repeat(16);
 
     /** Reads {@code 10.2.0.7}, {@code 10.2.0.0/16} or the same in IPv6. Empty for anything else. */
     public static Optional<AddressRange> parse(String text) {
-        String[] parts = text.split("/", 2);
-        String bits = bitsOf(parts[0]);
-        int kept = parts.length == 1 ? bits.length() : number(parts[1], 10, bits.length());
-        return bits.isEmpty() || kept < 0
-                ? Optional.empty()
-                : Optional.of(new AddressRange(bits.substring(0, kept), bits.length()));
+        Matcher form = FORM.matcher(withAsciiDigits(text));
+        if (!form.matches()) {
+            return Optional.empty();
+        }
+        return bitsOf(form.group("address")).flatMap(bits -> {
+            int kept = form.group("kept") == null ? bits.length() : Integer.parseInt(form.group("kept"));
+            return kept > bits.length()
+                    ? Optional.empty()
+                    : Optional.of(new AddressRange(bits.substring(0, kept), bits.length()));
+        });
     }
 
     /** @param clientHost as in {@link ClientInfo}, where an IPv6 address may end with a zone */
     public boolean contains(String clientHost) {
-        String bits = bitsOf(clientHost.substring(clientHost.indexOf('/') + 1).split("%", 2)[0]);
-        return bits.length() == length && bits.startsWith(prefix);
+        return parse(clientHost.substring(clientHost.indexOf('/') + 1).split("%", 2)[0])
+                .filter(client -> client.length == length && client.prefix.startsWith(prefix))
+                .isPresent();
     }
 
-    /** Empty unless it is an address. */
-    private static String bitsOf(String address) {
-        if (!address.contains(":")) {
-            return bitsOf(address, "\\.", 10, Byte.SIZE)
-                    .filter(bits -> bits.length() == V4_BITS)
-                    .orElse("");
+    /** A stored pool may have its host in the digits of any script, and must keep its members. */
+    private static String withAsciiDigits(String text) {
+        StringBuilder ascii = new StringBuilder();
+        for (char each : text.toCharArray()) {
+            int digit = Character.digit(each, 16);
+            ascii.append(digit < 0 ? each : Character.forDigit(digit, 16));
         }
-        String[] halves = address.split("::", 2);
-        return bitsOf(halves[0], ":", 16, Short.SIZE)
-                .flatMap(left -> halves.length == 1
-                        ? Optional.of(left)
-                        : bitsOf(halves[1], ":", 16, Short.SIZE)
-                                .map(right -> left
-                                        + "0".repeat(Math.max(Short.SIZE, V6_BITS - left.length() - right.length()))
-                                        + right))
-                .filter(bits -> bits.length() == V6_BITS)
-                .orElse("");
+        return ascii.toString();
     }
 
-    private static Optional<String> bitsOf(String numbers, String separator, int radix, int width) {
-        StringBuilder bits = new StringBuilder();
-        for (String text : numbers.isEmpty() ? new String[0] : numbers.split(separator, -1)) {
-            int value = number(text, radix, (1 << width) - 1);
-            if (value < 0) {
-                return Optional.empty();
-            }
-            bits.append(Integer.toBinaryString(value | 1 << width).substring(1));
+    private static Optional<String> bitsOf(String address) {
+        byte[] bytes;
+        try {
+            bytes = InetAddress.ofLiteral(LEADING_ZEROS.matcher(address).replaceAll(""))
+                    .getAddress();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+        StringBuilder bits = new StringBuilder(address.contains(":") && bytes.length == 4 ? MAPPED : "");
+        for (byte each : bytes) {
+            bits.append(Integer.toBinaryString(Byte.toUnsignedInt(each) | 0x100).substring(1));
         }
         return Optional.of(bits.toString());
-    }
-
-    /** Negative unless it is a number up to the maximum. */
-    private static int number(String text, int radix, int max) {
-        boolean isNumber = !text.isEmpty()
-                && text.length() <= 4
-                && text.chars().allMatch(digit -> Character.digit(digit, radix) >= 0);
-        return isNumber && Integer.parseInt(text, radix) <= max ? Integer.parseInt(text, radix) : -1;
     }
 }
