@@ -30,7 +30,7 @@
   <!-- They warn if the machine has no hardware address. Netty then takes random bytes for its channel ids, which is as good. -->
   <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <logger name="org.apache.ratis.thirdparty.io.netty.util.internal.MacAddressUtil" level="ERROR"/>
-  <logger name="io.muster.gateway.netty.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>
+  <logger name="io.muster.gateway.ConnectionLog" level="${muster.loglevel.connections:-INHERITED}"/>
   <root level="${muster.loglevel:-INFO}">
     <appender-ref ref="stdout"/>
   </root>

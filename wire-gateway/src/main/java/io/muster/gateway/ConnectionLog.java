@@ -22,10 +22,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class ConnectionLog {
     static final int LINES_PER_MINUTE = 20;
 
-    /** Operators filter by this name, so it does not follow the class. */
-    static final String LOGGER_NAME = "io.muster.gateway.netty.ConnectionLog";
-
-    private static final Logger LOG = LoggerFactory.getLogger(LOGGER_NAME);
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionLog.class);
     private static final int MAX_DETAIL_CHARS = 300;
 
     private final LongSupplier nanoClock;

@@ -141,14 +141,8 @@ final class Serving {
     }
 
     void publishGauges(Meters target) {
-        // The series "clients" was released, so it stays.
-        Map<String, BooleanSupplier> reasons = Map.of(
-                "leaders",
-                () -> shortfall.leaders(),
-                "brokers",
-                () -> shortfall.missesBrokers(),
-                "clients",
-                () -> false);
+        Map<String, BooleanSupplier> reasons =
+                Map.of("leaders", () -> shortfall.leaders(), "brokers", () -> shortfall.missesBrokers());
         reasons.forEach((reason, holds) -> target.with("reason", reason)
                 .flag(
                         "muster.gateway.stepped.aside",

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 class ConnectionLogTest {
-    private final Logger logger = (Logger) LoggerFactory.getLogger(ConnectionLog.LOGGER_NAME);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(ConnectionLog.class);
     private final Thread own = Thread.currentThread();
     private final List<String> lines = new ArrayList<>();
     private final AtomicLong now = new AtomicLong();

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * Lets each of Ratis's warnings about a follower that does not answer pass once a minute per shard. Ratis repeats them every five
  * seconds, which buries the rest of a leader's log while a node is down. {@code logback.xml} names this class.
  */
-public class FollowerWarningFilter extends Filter<ILoggingEvent> {
+public final class FollowerWarningFilter extends Filter<ILoggingEvent> {
     private static final String LOGGER = "org.apache.ratis.grpc.server.GrpcLogAppender";
     private static final long QUIET_MILLIS = TimeUnit.MINUTES.toMillis(1);
 

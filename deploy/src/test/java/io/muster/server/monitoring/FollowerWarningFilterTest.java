@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.spi.FilterReply;
-import java.io.StringReader;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
-import org.xml.sax.InputSource;
 
 /** The messages are those of Ratis 3.3.0 after a follower was killed. */
 class FollowerWarningFilterTest {
@@ -43,26 +39,6 @@ class FollowerWarningFilterTest {
 
         assertThat(root.getAppender("stdout").getCopyOfAttachedFiltersList())
                 .hasExactlyElementsOfTypes(FollowerWarningFilter.class, ClosedShardFilter.class);
-    }
-
-    @Test
-    void configurationOfARelease_findsTheFilterByItsFormerName() throws Exception {
-        LoggerContext context = new LoggerContext();
-        JoranConfigurator configurator = new JoranConfigurator();
-        configurator.setContext(context);
-
-        configurator.doConfigure(new InputSource(new StringReader("""
-                <configuration>
-                  <appender name="out" class="ch.qos.logback.core.helpers.NOPAppender">
-                    <filter class="io.muster.cli.monitoring.DeadFollowerFilter"/>
-                  </appender>
-                  <root><appender-ref ref="out"/></root>
-                </configuration>
-                """)));
-
-        assertThat(context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("out").getCopyOfAttachedFiltersList())
-                .singleElement()
-                .isInstanceOf(FollowerWarningFilter.class);
     }
 
     private boolean passes(int second, String message) {

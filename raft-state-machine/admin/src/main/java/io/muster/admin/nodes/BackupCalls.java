@@ -21,8 +21,7 @@ import org.slf4j.event.Level;
 
 /** Streams backups, one at a time, as fast as the caller reads them. */
 public final class BackupCalls {
-    /** Logging configurations may have this name. */
-    private static final Logger LOG = LoggerFactory.getLogger("io.muster.admin.BackupCalls");
+    private static final Logger LOG = LoggerFactory.getLogger(BackupCalls.class);
 
     private static final int CHUNK_BYTES = 256 * 1024;
 

@@ -41,8 +41,7 @@ import org.slf4j.event.Level;
 
 /** Aborts the open transaction of a removed member, as Muster's own principal (ADR 29). Confined to the network's thread. */
 public final class ProducerFencer {
-    /** Logging configurations may have this name. */
-    private static final Logger LOG = LoggerFactory.getLogger("io.muster.gateway.broker.claim.ProducerFencer");
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerFencer.class);
 
     private static final int MAX_DESCRIPTIONS = 3;
     private static final Set<Errors> ENDED_MEANWHILE =

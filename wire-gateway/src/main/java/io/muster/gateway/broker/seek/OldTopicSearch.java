@@ -25,8 +25,7 @@ import org.slf4j.LoggerFactory;
  * a request's partitions one after the other. So it asks as little as it can. Used once, on the network's thread.
  */
 final class OldTopicSearch {
-    /** Logging configurations may have this name. */
-    private static final Logger LOG = LoggerFactory.getLogger("io.muster.gateway.broker.claim.OldTopicSearch");
+    private static final Logger LOG = LoggerFactory.getLogger(OldTopicSearch.class);
 
     /** Lets a request time out first, so that the answers of the other brokers count. */
     private static final long GRACE_MILLIS = 500;
