@@ -36,7 +36,7 @@ heap: 1g
 # For the server only. Commands in kubectl exec do not get them, so an agent or a JMX port is safe here.
 jvmOptions: ""
 # RocksDB and the network buffers are outside the heap, so the memory auto is 1.5 times the heap plus 512Mi, and at least 2Gi. By default
-# the request is 2Gi and the limit is auto, and an upgrade keeps what an earlier chart chose (docs/kubernetes.md). Set the request to auto
+# the request is 2Gi and the limit is auto, and an upgrade keeps what the running pods have (docs/kubernetes.md). Set the request to auto
 # with a larger heap.
 resources:
   requests: {cpu: "1", memory: ""}

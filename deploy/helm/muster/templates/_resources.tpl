@@ -23,9 +23,9 @@
 {{- end }}
 
 {{/*
-The containers' resources, with a size for each memory that is auto or empty. Empty was 2Gi up to 0.4.0, and auto in 0.5.0. A request that
-rises may not fit its machine, and a limit that falls kills the node, so the defaults are the lower request and the higher limit. A running
-release keeps its higher request. It keeps its limit of 2Gi until the heap changes, because its namespace's quota may allow no more.
+The containers' resources, with a size for each memory that is auto or empty. A request that rises may not fit its machine, and a limit
+that falls kills the node, so empty means a low request and a high limit. A running release keeps a higher request. It keeps a limit of
+2Gi until the heap changes, because its namespace's quota may allow no more.
 */}}
 {{- define "muster.resources" -}}
 {{- $resources := deepCopy (.Values.resources | default dict) -}}

@@ -1,6 +1,6 @@
 {{/*
 Not empty if the chart makes the admission policies. Whoever manages only a namespace may not even look for those, so the service says
-whether the release may have them. The charts of 0.5 did not note it there, and made them unless updateGuard was false.
+whether the release may have them.
 */}}
 {{- define "muster.guarded" -}}
 {{- $wanted := toString .Values.updateGuard -}}
@@ -9,8 +9,7 @@ whether the release may have them. The charts of 0.5 did not note it there, and 
 true
 {{- else -}}
 {{- $service := lookup "v1" "Service" .Release.Namespace (include "muster.name" .) -}}
-{{- $byVersion := dig "metadata" "labels" "app.kubernetes.io/version" "" $service | hasPrefix "0.5." | toString -}}
-{{- if eq (dig "metadata" "annotations" "muster.io/update-guard" $byVersion $service) "true" -}}
+{{- if eq (dig "metadata" "annotations" "muster.io/update-guard" "false" $service) "true" -}}
 {{ include "Without the right to manage admission policies, set updateGuard=false" . }}
 {{- end -}}
 {{- end -}}
@@ -36,17 +35,15 @@ annotations: {helm.sh/resource-policy: keep}
 {{- end }}
 
 {{/*
-How this upgrade keeps Kubernetes from replacing pods, if only some are ready and no policy protects those; otherwise empty. Policies
-that this upgrade creates come too late, because Helm applies the StatefulSet first. Only OnDelete lets a deleted pod return updated, but
-it needs rollingUpdate to go. A server-side apply cannot remove that while nobody owns it, as after an earlier chart.
+Not empty if this upgrade must keep Kubernetes from replacing pods, because only some are ready and no policy protects those. Policies
+that this upgrade creates come too late, because Helm applies the StatefulSet first.
 */}}
 {{- define "muster.hold" -}}
 {{- $protected := and (include "muster.guarded" .) (include "Without the right to manage admission policies, set updateGuard=false" .) -}}
 {{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "muster.name" .) -}}
 {{- $ready := dig "status" "readyReplicas" 0 $live | int -}}
 {{- if and (not $protected) (not .Values.maintenance) (gt $ready 0) (lt $ready (dig "spec" "replicas" 0 $live | int)) -}}
-{{- $removable := or (not $live.spec.updateStrategy.rollingUpdate) (contains "f:partition" (toJson $live.metadata.managedFields)) -}}
-{{ ternary "OnDelete" "partition" $removable }}
+true
 {{- end -}}
 {{- end }}
 

@@ -11,12 +11,12 @@ spec:
   replicas: {{ .Values.replicas }}
   # The first start needs all nodes, and no node is ready without a majority. The admission policies make updates wait.
   podManagementPolicy: Parallel
-  {{- $hold := include "muster.hold" . }}
-  {{- if eq $hold "OnDelete" }}
+  {{- if include "muster.hold" . }}
+  # Only OnDelete lets a deleted pod return updated.
   updateStrategy: {type: OnDelete, rollingUpdate: null}
   {{- else }}
   # Without a partition, a deleted pod may return with its old revision.
-  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: {{ if $hold }}{{ .Values.replicas }}{{ else }}0{{ end }}}}
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   {{- end }}
   # Time for clients to return to a restarted node before the next one stops.
   minReadySeconds: 10

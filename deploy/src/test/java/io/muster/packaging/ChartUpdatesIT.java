@@ -87,7 +87,7 @@ class ChartUpdatesIT {
 
     @Test
     void releaseOfAnEarlierChart_upgradesWithAnUnreadyPod_andStaysGuardedInARollback() throws Exception {
-        List<String> first = install(ReleasedChart.V0_4.in(directory), "");
+        List<String> first = install(ReleasedChart.V0_7.in(directory), "");
         setReady(0, false, LONG_AGO);
         awaitReadyPods(2);
 
@@ -115,7 +115,7 @@ class ChartUpdatesIT {
     @Test
     void ownerOfANamespaceOnly_upgradesWithUnchangedValues_andItsUpgradeWaits() throws Exception {
         run("kubectl create rolebinding team --clusterrole=cluster-admin --user=team");
-        List<String> first = install(ReleasedChart.V0_4.in(directory), TEAM);
+        List<String> first = install(ReleasedChart.V0_7.in(directory), TEAM);
         run(upgrade("heap=1g") + TEAM + " --reuse-values");
         awaitReplaced(2, first);
         List<String> before = pods();
@@ -133,20 +133,24 @@ class ChartUpdatesIT {
         awaitReplaced(1, first);
     }
 
-    /** The second upgrade finds what this chart has left. */
+    /**
+     * The second upgrade finds what this chart has left.
+     *
+     * @param inherited what the running release has, although the upgrade's values do not name it
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "V0_4|heap=2g|true",
-                "V0_4|heap=4g,resources.limits.memory=6Gi|true",
-                "V0_5|heap=2g,updateGuard=false|true",
-                "V0_5|heap=4g,resources.limits.memory=8Gi|false"
+                "heap=2g|resources.limits.memory=2Gi|true",
+                "heap=4g,resources.limits.memory=6Gi|updateGuard=false|true",
+                "heap=2g,updateGuard=false|resources.requests.memory=auto|true",
+                "heap=4g,resources.limits.memory=8Gi|resources.requests.memory=auto,updateGuard=true|false"
             })
-    void unchangedValues_keepTheMemoryAndTheGuard(ReleasedChart chart, String values, boolean byTeam) throws Exception {
+    void unchangedValues_keepTheMemoryAndTheGuard(String values, String inherited, boolean byTeam) throws Exception {
         run("kubectl create rolebinding team --clusterrole=cluster-admin --user=team");
         String user = byTeam ? TEAM : "";
-        run("helm install muster " + chart.in(directory) + LEAST + "," + values + user);
+        run("helm install muster " + ReleasedChart.V0_7.in(directory) + LEAST + "," + values + "," + inherited + user);
         String resources = get("sts/muster", "..containers[0].resources");
         List<String> kinds = kindsInRelease();
 
@@ -161,7 +165,7 @@ class ChartUpdatesIT {
     @Test
     void guardThatAnAdministratorHasMade_outlastsTheUpgradesOfANamespacesOwner() throws Exception {
         run("kubectl create rolebinding team --clusterrole=cluster-admin --user=team");
-        install(ReleasedChart.V0_5.in(directory), "");
+        install(ReleasedChart.V0_7.in(directory), ",updateGuard=true");
         setReady(0, false, LONG_AGO);
 
         run(upgrade("updateGuard=false") + TEAM);

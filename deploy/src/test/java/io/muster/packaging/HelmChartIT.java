@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Helm renders the packaged chart. Fabric8's classes, generated from Kubernetes' schemas, and Muster's parser read the result. */
@@ -196,33 +197,33 @@ class HelmChartIT {
         assertThat(Objects.toString(resources.getLimits().get("memory"), null)).isEqualTo(limit);
     }
 
-    /** Without a cluster to look at, as in Argo CD. Only 0.5.0 made policies unless it was told not to, so it is told here. */
+    /** Without a cluster to look at, as in Argo CD. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "V0_4|serviceMonitor.enabled=true,prometheusRule.enabled=true",
-                "V0_4|heap=2g,resources.limits.memory=2Gi",
-                "V0_4|heap=4g,resources.limits.memory=6Gi",
-                "V0_4|heap=4g,resources.limits.memory=null",
-                "V0_4|heap=512m,resources.requests.memory=512Mi,shareMachines=true",
-                "V0_5|updateGuard=false,serviceMonitor.enabled=true,prometheusRule.enabled=true",
-                "V0_5|updateGuard=true,resources.limits.memory=1536Mi",
-                "V0_5|updateGuard=true,heap=4g,resources.requests.memory=auto,resources.limits.memory=auto",
-                "V0_5|updateGuard=true,heap=2g,resources.requests.memory=1Gi",
-                "V0_6|serviceMonitor.enabled=true,prometheusRule.enabled=true",
-                "V0_6|updateGuard=true,heap=4g,resources.requests.memory=auto,resources.limits.memory=auto"
+    @ValueSource(
+            strings = {
+                "serviceMonitor.enabled=true,prometheusRule.enabled=true",
+                "heap=2g,resources.limits.memory=2Gi",
+                "heap=4g,resources.limits.memory=6Gi",
+                "heap=4g,resources.limits.memory=null",
+                "heap=512m,resources.requests.memory=512Mi,shareMachines=true",
+                "updateGuard=false,heap=2g",
+                "updateGuard=true,resources.limits.memory=1536Mi",
+                "updateGuard=true,heap=4g,resources.requests.memory=auto,resources.limits.memory=auto",
+                "updateGuard=true,heap=2g,resources.requests.memory=1Gi"
             })
-    void valuesOfARelease_giveWhatTheyGave(ReleasedChart release, String values) throws Exception {
-        String before = template(release.in(scratch), "muster", "--set", LEAST + "," + values)
-                .output();
-        List<JsonNode> released = documents(before.replace(release.version(), Built.VERSION));
+    void valuesOfARelease_giveWhatTheyGave(String values) throws Exception {
         List<JsonNode> now = render("muster", "--set", LEAST + "," + values);
 
-        assertThat(now).hasSameSizeAs(released);
-        for (int i = 0; i < now.size(); i++) {
-            assertThat(leaves("", now.get(i)))
-                    .containsAll(leaves("", released.get(i)).toList());
+        for (ReleasedChart release : ReleasedChart.values()) {
+            String before = template(release.in(scratch), "muster", "--set", LEAST + "," + values)
+                    .output();
+            List<JsonNode> released = documents(before.replace(release.version(), Built.VERSION));
+            assertThat(now).as("%s", release).hasSameSizeAs(released);
+            for (int i = 0; i < now.size(); i++) {
+                assertThat(leaves("", now.get(i)))
+                        .as("%s", release)
+                        .containsAll(leaves("", released.get(i)).toList());
+            }
         }
     }
 

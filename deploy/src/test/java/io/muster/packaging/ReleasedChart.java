@@ -5,11 +5,9 @@ import io.muster.testing.Prerequisites;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The charts of earlier releases, from the history. Add each release whose chart differs from the last. */
+/** The charts of 0.7.0 and later releases, from the history. Add each release whose chart differs from the last. */
 enum ReleasedChart {
-    V0_4("791fb11a", "0.4.0"),
-    V0_5("49b7a4cd", "0.5.0"),
-    V0_6("e6af3184", "0.6.0");
+    V0_7("16790cac", "0.7.0");
 
     private final String commit;
     private final String version;
