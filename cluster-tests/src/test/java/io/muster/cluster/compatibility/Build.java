@@ -2,7 +2,6 @@ package io.muster.cluster.compatibility;
 
 import io.muster.cli.Main;
 import io.muster.cluster.kafka.ChildProcess;
-import io.muster.cluster.kafka.MovedClasses;
 import io.muster.cluster.nodes.EmbeddedNode;
 import io.muster.cluster.nodes.PreviousRelease;
 import java.io.File;
@@ -45,9 +44,8 @@ abstract class Build {
     /** May return before the node serves. */
     abstract AutoCloseable startNode(Path config);
 
-    /** @param name of the class in this build */
     Class<?> load(String name) throws ClassNotFoundException {
-        return classes.loadClass(MovedClasses.nameIn(classes, name));
+        return classes.loadClass(name);
     }
 
     CommandLine commandLine() throws ClassNotFoundException {

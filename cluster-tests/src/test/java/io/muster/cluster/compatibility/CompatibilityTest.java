@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares what this build offers with what each release offered. {@code -Dsurface.record=REF} measures a release in the same way instead,
+ * Compares what this build offers with what 0.7.0 and each later release offered. {@code -Dsurface.record=REF} measures a release in the same way instead,
  * and {@code -Dsurface.record=this} this build; the files go to {@code target/surface}.
  */
 @Tag("full")
@@ -29,29 +29,17 @@ class CompatibilityTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/surfaces");
 
-    /** Where d3dc0ef7 contradicts be7ded4, as patterns of facts. The later one stays, and docs/reference/upgrade.md says so. */
-    private static final Map<String, List<String>> SUPERSEDED = Map.of(
-            "be7ded4",
-            List.of(
-                    // The old text is in claimDetail.
-                    "run groups describe surface-\\w+: .claim=held",
-                    // A digest reads the whole store, so it needs --digest. An empty one would make unequal stores look
-                    // equal.
-                    "run cluster status: .nodes\\[].shards\\[].storeDigest:string",
-                    "run cluster status \\(a node is down\\): exit=0",
-                    "run groups list \\(a shard is missing\\): exit=0",
-                    // Nodes beyond loopback need TLS or a secret.
-                    "example: loads",
-                    "key raft.electionTimeoutMin: default=300ms",
-                    "key raft.electionTimeoutMax: default=600ms",
-                    "key coordinator.patternRefresh: default=30s"));
+    /** The facts of a release that the changelog lists as removed. */
+    private static final Map<String, List<String>> REMOVED =
+            Map.of("0.7.0", List.of("command muster groups list: --ill/0"));
 
-    /** Facts of every release, and what must hold in their place. The value keeps its meaning, but leaving the key out now differs. */
-    private static final Map<String, String> CHANGED_DEFAULTS = Map.of(
-            "key coordinator.emptyGroupRelease: default=10m", "key coordinator.emptyGroupRelease: effective=10m",
-            "key coordinator.consumer.startOffset: default=client",
-                    "key coordinator.consumer.startOffset: effective=client",
-            "key gateway.listenHost: default=0.0.0.0", "key gateway.listenHost: effective=0.0.0.0");
+    /** Parts of a release's facts, and what must stand in their place. The value keeps its meaning, but leaving it out now differs. */
+    private static final Map<String, Map<String, String>> CHANGED_DEFAULTS = Map.of(
+            "0.7.0",
+            Map.of(
+                    "consumer.startOffset: default=client", "consumer.startOffset: effective=client",
+                    "gateway.listenHost: default=0.0.0.0", "gateway.listenHost: effective=0.0.0.0",
+                    "CONNECT_TIMEOUT:-1}", "CONNECT_TIMEOUT:-20}"));
 
     @TempDir
     Path directory;
@@ -70,13 +58,13 @@ class CompatibilityTest {
             record(recorded, surface, config);
         }
         if (isThis) {
-            assertThat(releases()).containsAll(SUPERSEDED.keySet());
+            assertThat(releases()).containsAll(REMOVED.keySet()).containsAll(CHANGED_DEFAULTS.keySet());
             List<String> broken = new ArrayList<>();
             for (String release : releases()) {
                 broken(release, surface, config).forEach(fact -> broken.add(release + " " + fact));
             }
             assertThat(broken)
-                    .as("what programs rely on; add, and keep an old name as an alias")
+                    .as("what programs rely on; add to it instead of changing it")
                     .isEmpty();
         }
     }
@@ -98,14 +86,14 @@ class CompatibilityTest {
 
         Set<String> broken = released.missingIn(surface);
         Set<String> added = surface.missingIn(released);
-        broken.removeIf(fact -> CHANGED_DEFAULTS.containsKey(fact) && added.contains(CHANGED_DEFAULTS.get(fact)));
-        // A command that no longer needs any option still serves those who give it.
-        broken.removeIf(fact -> added.contains(fact.replaceFirst(": needs\\(.+\\)$", ": needs()")));
-        // Commands wait longer for a busy node.
-        broken.removeIf(fact -> added.contains(fact.replace("CONNECT_TIMEOUT:-1}", "CONNECT_TIMEOUT:-20}")));
-        for (String superseded : SUPERSEDED.getOrDefault(release, List.of())) {
-            if (!broken.removeIf(fact -> fact.matches(superseded))) {
-                broken.add("needs no exception for " + superseded);
+        CHANGED_DEFAULTS.getOrDefault(release, Map.of()).forEach((before, after) -> {
+            if (!broken.removeIf(fact -> added.contains(fact.replace(before, after)))) {
+                broken.add("needs no exception for " + before);
+            }
+        });
+        for (String removed : REMOVED.getOrDefault(release, List.of())) {
+            if (!broken.remove(removed)) {
+                broken.add("needs no exception for " + removed);
             }
         }
         return broken;

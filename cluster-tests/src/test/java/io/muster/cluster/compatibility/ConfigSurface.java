@@ -2,7 +2,6 @@ package io.muster.cluster.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.muster.server.config.SecretFile;
@@ -63,21 +62,16 @@ final class ConfigSurface {
         return build.source(EXAMPLE).replaceAll("(?m)^\\s*(#.*)?\n", "");
     }
 
-    /** Tries the keys of the build's reference page, or, if it has none, those of its example. */
+    /** Tries the keys of the build's reference page. */
     void addOwnKeys(Surface surface) throws Exception {
         Map<String, List<String>> keys = new TreeMap<>();
-        String reference = build.source("docs/configuration.md");
-        if (reference.isEmpty()) {
-            addKeysOfExample(keys, "", YAML.readTree(example()));
-        } else {
-            addKeysOfReference(keys, reference);
-        }
+        addKeysOfReference(keys, build.source("docs/configuration.md"));
         for (Map.Entry<String, List<String>> key : keys.entrySet()) {
             addKey(surface, key.getKey(), key.getValue());
         }
     }
 
-    /** Adds what this build does with the keys and values of a release, under whichever names it documents them. */
+    /** Adds what this build does with the keys and values of a release. */
     void addKeysOf(Surface released, Surface surface) throws Exception {
         for (Map.Entry<String, Set<String>> key : released.within(KEY).entrySet()) {
             for (String fact : key.getValue()) {
@@ -187,14 +181,6 @@ final class ConfigSurface {
             }
         }
         return results.get(text);
-    }
-
-    private static void addKeysOfExample(Map<String, List<String>> keys, String path, JsonNode value) {
-        if (value.isObject() && !value.isEmpty()) {
-            value.properties().forEach(each -> addKeysOfExample(keys, path + "." + each.getKey(), each.getValue()));
-        } else if (!path.equals(".nodes")) {
-            keys.put(path.substring(1), List.of(value.isValueNode() ? value.asText() : value.toString()));
-        }
     }
 
     /** A row is {@code | `key` | values | `default` | meaning |}, and a cell may have a line for each of several keys. */

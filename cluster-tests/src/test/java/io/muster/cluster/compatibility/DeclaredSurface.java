@@ -85,9 +85,6 @@ final class DeclaredSurface {
 
     /** The names only. What the defaults give depends on other values, so {@code HelmChartIT} compares the releases' renderings. */
     private void addHelmValues() throws IOException {
-        if (build.source(CHART + "values.yaml").isEmpty()) {
-            return;
-        }
         addProperties("", new ObjectMapper().readTree(build.source(CHART + "values.schema.json")));
         for (String template : TEMPLATES) {
             addMatches("helm reads", "\\.Values\\.([\\w.]+)", CHART + "templates/" + template);

@@ -49,9 +49,7 @@ final class NodeSurface {
         }
         node.addOfflineCommands(config);
         node.addUnhealthyCluster();
-        if (node.hasAllGroups()) {
-            node.addWatchingNode();
-        }
+        node.addWatchingNode();
     }
 
     private void addReads(CommandSurface commands) throws Exception {
@@ -81,16 +79,12 @@ final class NodeSurface {
         commands.addOnce("groups describe", "wrong usage");
         commands.addOnce("groups delete " + CONSUMERS, "not empty");
         commands.addOnce("groups release " + CONSUMERS, "not empty");
-        if (hasHealth()) {
-            // The members' silence becomes a finding.
-            commands.addOnceDone("groups list", "severity");
-            commands.addOnceDone("groups lag " + CONSUMERS, "\"at\"");
-        }
-        if (hasHttp()) {
-            HttpSurface http = new HttpSurface(surface);
-            http.addMonitoring(monitoringPort);
-            http.addConsole(consolePort, CONSUMERS);
-        }
+        // The members' silence becomes a finding.
+        commands.addOnceDone("groups list", "severity");
+        commands.addOnceDone("groups lag " + CONSUMERS, "\"at\"");
+        HttpSurface http = new HttpSurface(surface);
+        http.addMonitoring(monitoringPort);
+        http.addConsole(consolePort, CONSUMERS);
     }
 
     private void addChanges(CommandSurface commands) throws Exception {
@@ -147,19 +141,6 @@ final class NodeSurface {
         }
     }
 
-    /** be7ded4 has no HTTP ports and no watermarks, and refuses their keys. */
-    private boolean hasHttp() throws IOException {
-        return !build.source("docs/monitoring.md").isEmpty();
-    }
-
-    private boolean hasHealth() throws IOException {
-        return build.source("docs/configuration.md").contains("## health");
-    }
-
-    private boolean hasAllGroups() throws IOException {
-        return build.source("docs/configuration.md").contains("allGroups");
-    }
-
     private Path config(String data) throws IOException {
         return config(data, "", "");
     }
@@ -175,19 +156,20 @@ final class NodeSurface {
                 coordinator:
                   consumer: {sessionTimeout: 10m, maxSessionTimeout: 10m}
                   streams: {sessionTimeout: 10m, maxSessionTimeout: 10m, initialRebalanceDelay: 0ms}
+                monitoring: {port: %d, groups: '.*'}
+                console: {port: %d}
+                disk: {warnBelowMegabytes: 0, refuseBelowMegabytes: 0, stopBelowMegabytes: 0}
+                health: {interval: 500ms%s}
                 """.formatted(
                         moreOfCluster,
                         Files.createDirectory(directory.resolve(data)),
                         raftPort,
                         rpcPort,
                         gatewayPort,
-                        brokers.bootstrap());
-        String later = """
-                monitoring: {port: %d%s}
-                console: {port: %d}
-                disk: {warnBelowMegabytes: 0, refuseBelowMegabytes: 0, stopBelowMegabytes: 0}
-                """.formatted(monitoringPort, hasHealth() ? ", groups: '.*'" : "", consolePort);
-        String health = hasHealth() ? "health: {interval: 500ms" + moreOfHealth + "}\n" : "";
-        return Files.writeString(directory.resolve(data + ".yaml"), hasHttp() ? file + later + health : file);
+                        brokers.bootstrap(),
+                        monitoringPort,
+                        consolePort,
+                        moreOfHealth);
+        return Files.writeString(directory.resolve(data + ".yaml"), file);
     }
 }

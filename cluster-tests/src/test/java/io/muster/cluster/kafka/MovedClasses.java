@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds a class of this build in a release. The first releases have the server and the quickstart below {@code cli}. */
-public final class MovedClasses {
+final class MovedClasses {
     private MovedClasses() {}
 
     /** @param name of the class in this build */
-    public static String nameIn(ClassLoader classes, String name) {
+    private static String nameIn(ClassLoader classes, String name) {
         return classes.getResource(name.replace('.', '/') + ".class") != null
                 ? name
                 : name.replaceFirst("\\.muster\\.(server\\.)?", ".muster.cli.");
