@@ -132,8 +132,6 @@ class GroupHealthTest {
                 JsonNode unhealthy =
                         json(node, "groups list --unhealthy --sort id").get("groups");
                 assertThat(unhealthy.findValuesAsText("groupId")).containsExactly(FLAPPING, STUCK, READS_NOTHING);
-                assertThat(json(node, "groups list --ill --sort id").findValuesAsText("groupId"))
-                        .containsExactly(FLAPPING, STUCK, READS_NOTHING);
                 assertThat(List.of("/0/health/flapping", "/1/health/stuck", "/2/health/readsNothing"))
                         .as("%s", unhealthy)
                         .allMatch(symptom -> unhealthy.at(symptom).asBoolean());

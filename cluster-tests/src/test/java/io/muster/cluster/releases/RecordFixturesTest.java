@@ -87,8 +87,7 @@ class RecordFixturesTest {
 
     /** The claims of empty groups are given up here, and held in the second run. */
     private void recordOrderlyStop(Path cluster) throws IOException {
-        // Every release takes the second key by this name.
-        start(cluster, "emptyGroupRelease: 1s\n  emptyGroupLook: 1s");
+        start(cluster, "emptyGroupRelease: 1s\n  emptyGroupCheckInterval: 1s");
         if (supportsLevel(11)) {
             addExpiredGroup();
         }

@@ -61,9 +61,7 @@ final class GroupList {
             description = "Only these states: ${COMPLETION-CANDIDATES}.")
     private List<String> states = List.of();
 
-    @Option(
-            names = {"--unhealthy", "--ill"},
-            description = "Only groups with a problem or a warning.")
+    @Option(names = "--unhealthy", description = "Only groups with a problem or a warning.")
     private boolean unhealthyOnly;
 
     @Option(

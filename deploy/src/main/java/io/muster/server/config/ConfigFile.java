@@ -214,7 +214,6 @@ public final class ConfigFile {
     private static GatewayConfig gateway(
             ConfigSection section, ConfiguredCluster cluster, OwnNode node, Set<Integer> namedPorts) {
         boolean used = node.has(Role.GATEWAY);
-        section.renamed("requestPatience", "retryTimeout");
         String listenHost = ConfigHosts.host(section, "listenHost", "", used, "gateway.basePort");
         String given = ConfigHosts.host(section, "advertisedHost", "", used, "gateway.basePort");
         boolean bindsOneAddress = !listenHost.isEmpty() && !listenHost.equals(GatewayListenHost.ALL_INTERFACES);

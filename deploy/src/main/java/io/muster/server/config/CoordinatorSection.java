@@ -19,8 +19,6 @@ final class CoordinatorSection {
     private CoordinatorSection() {}
 
     static CoordinatorConfig read(ConfigSection section, String clusterName, boolean isCoordinator) {
-        section.renamed("emptyGroupLook", "emptyGroupCheckInterval");
-        section.renamed("patience", "brokerWaitTimeout");
         AssignorSettings assignors = new AssignorSettings(section, isCoordinator);
         ConfigSection streams = section.section("streams");
         StreamsDefaults onlyStreams = new StreamsDefaults(

@@ -161,17 +161,11 @@ class ConfigSpellingTest {
         "patience, brokerWaitTimeout",
         "emptyGroupLook, emptyGroupCheckInterval"
     })
-    void formerName_stillWorks_butNotBesideTheNewOne(String former, String key) throws Exception {
-        assertThat(read(CLEAN.replace(key, former))).isEqualTo(read(CLEAN));
-        assertThat(warnings).isEmpty();
-        assertThat(faults(CLEAN.replace(key, former + ": 5s\n  " + key)))
+    void removedKey_isRefused(String removed, String key) throws Exception {
+        assertThat(faults(CLEAN.replace(key, removed)))
                 .singleElement()
                 .asString()
-                .contains(former + " is the former name of", key + "; set only one");
-        assertThat(faults(with(key + ": 99d").replace(key, former)))
-                .singleElement()
-                .asString()
-                .contains(":" + lineOf(key) + ": ", key + " (here " + former + ") must be between");
+                .contains(":" + lineOf(key) + ": unknown key ", "." + removed);
     }
 
     @ParameterizedTest

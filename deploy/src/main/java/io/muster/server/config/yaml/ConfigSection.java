@@ -32,7 +32,6 @@ public final class ConfigSection {
     private final JsonNode node;
     private final ConfigReading reading;
     private final Set<String> asked = new TreeSet<>();
-    private final Map<String, String> formerNames = new TreeMap<>();
 
     /** A step that may refuse a value, such as reading the file that it names. */
     public interface Attempt<T> {
@@ -66,16 +65,6 @@ public final class ConfigSection {
 
     public boolean has(String key) {
         return find(key) != null;
-    }
-
-    /** Lets a key be set under the name that it had in a release. Call it before the key is read. */
-    public void renamed(String formerName, String key) {
-        asked.add(formerName);
-        if (node.hasNonNull(formerName) && node.hasNonNull(key)) {
-            fault(formerName, at(formerName) + " is the former name of " + at(key) + "; set only one of them");
-        } else if (node.hasNonNull(formerName)) {
-            formerNames.put(key, formerName);
-        }
     }
 
     /** The list of mappings under a key; it must not be empty. */
@@ -279,23 +268,22 @@ public final class ConfigSection {
 
     /** Notes a fault. The message continues a sentence that begins with the key's path. */
     public void refuse(String key, String message) {
-        String former = formerNames.containsKey(key) ? " (here " + formerNames.get(key) + ")" : "";
-        fault(key, at(key) + former + " " + message);
+        fault(key, at(key) + " " + message);
     }
 
     /** Notes a fault at a key, in a sentence of its own. */
     public void fault(String key, String message) {
-        reading.fault(at(typed(key)), message);
+        reading.fault(at(key), message);
     }
 
     /** Notes a warning at a key, in a sentence of its own. {@code check-config} and the node's log show it. */
     public void warn(String key, String message) {
-        reading.warn(at(typed(key)), message);
+        reading.warn(at(key), message);
     }
 
     /** Turns the fault at a key into a warning. */
     public void onlyWarn(String key) {
-        reading.onlyWarn(at(typed(key)));
+        reading.onlyWarn(at(key));
     }
 
     /** The result of the attempt; empty if it throws, which is then noted as a fault at the key. */
@@ -310,7 +298,7 @@ public final class ConfigSection {
 
     /** Whether these keys, which were read before, hold what the file says rather than substitutes. */
     public boolean isValid(String... keys) {
-        return Stream.of(keys).map(this::typed).map(this::at).allMatch(reading::isValid);
+        return Stream.of(keys).map(this::at).allMatch(reading::isValid);
     }
 
     /** Adds a text that is no secret to {@link #valuesUnder}. */
@@ -339,15 +327,10 @@ public final class ConfigSection {
         return new ConfigSection(at(key), value.isObject() ? value : JsonNodeFactory.instance.objectNode(), reading);
     }
 
-    /** The name under which the file has a key. */
-    private String typed(String key) {
-        return formerNames.getOrDefault(key, key);
-    }
-
     private @Nullable JsonNode find(String key) {
         asked.add(key);
         reading.asked(at(key));
-        JsonNode value = node.get(typed(key));
+        JsonNode value = node.get(key);
         return value == null || value.isNull() ? null : value;
     }
 
