@@ -32,6 +32,8 @@
     <!-- The tiers of the tests, as JUnit tag expressions (CONTRIBUTING.md). Tests without a tag run in every build. -->
     <tests.included/>
     <tests.excluded>full | soak</tests.excluded>
+    <!-- Whether the tests with @ManySeeds get a tenth of them. -->
+    <tests.fewSeeds>true</tests.fewSeeds>
     <tests.forks>2</tests.forks>
     <tests.memory>-XX:MetaspaceSize=128m</tests.memory>
     <!-- As in the launcher, so that Netty handles its buffers in the same way. -->
@@ -242,6 +244,7 @@
             <forkedProcessTimeoutInSeconds>${tests.jvmLimitSeconds}</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${tests.limitSeconds}</junit.jupiter.execution.timeout.default>
+              <tests.fewSeeds>${tests.fewSeeds}</tests.fewSeeds>
             </systemPropertyVariables>
             <!-- The optimizing compiler would take a core from the tests, for code that runs only briefly. -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC ${tests.access} ${tests.memory} @{tests.agent}</argLine>
@@ -323,6 +326,7 @@
       </activation>
       <properties>
         <tests.excluded/>
+        <tests.fewSeeds>false</tests.fewSeeds>
         <tests.limitSeconds>86400</tests.limitSeconds>
         <tests.jvmLimitSeconds>86400</tests.jvmLimitSeconds>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -333,6 +337,7 @@
       <id>full</id>
       <properties>
         <tests.excluded>soak</tests.excluded>
+        <tests.fewSeeds>false</tests.fewSeeds>
         <!-- Outside cluster-tests, these tests wait for half of their time. -->
         <tests.forks>3</tests.forks>
       </properties>
@@ -343,6 +348,7 @@
       <properties>
         <tests.included>soak</tests.included>
         <tests.excluded/>
+        <tests.fewSeeds>false</tests.fewSeeds>
         <tests.limitSeconds>86400</tests.limitSeconds>
         <tests.jvmLimitSeconds>86400</tests.jvmLimitSeconds>
       </properties>

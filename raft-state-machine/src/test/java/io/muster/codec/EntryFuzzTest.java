@@ -12,6 +12,7 @@ import io.muster.runtime.log.ShardChange;
 import io.muster.runtime.log.Token;
 import io.muster.storage.AppliedIndex;
 import io.muster.storage.InMemoryShardStore;
+import io.muster.testing.ManySeeds;
 import io.muster.wire.MutatedBytes;
 import io.muster.wire.RandomValues;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import net.jqwik.api.statistics.Statistics;
  * Log entries of any bytes: a value, or the one exception that says that they are none. {@code -Djqwik.tries.default=N} for longer
  * runs. A failure is made as small as it gets, printed with its seed, and tried first in the next run.
  */
+@ManySeeds
 class EntryFuzzTest {
     @Property
     void decode_ofEntriesValidOrChanged_givesAValueOrSaysThatItIsNone(@ForAll("entries") String entry) {

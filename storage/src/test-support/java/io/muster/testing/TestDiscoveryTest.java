@@ -68,7 +68,7 @@ class TestDiscoveryTest {
                 CLASSES.stream().flatMap(type -> Stream.concat(Stream.of(type), testMethods(type)));
 
         assertThat(tests.flatMap(test -> findRepeatableAnnotations(test, Tag.class).stream()))
-                .allSatisfy(tag -> assertThat(tag.value()).isIn(Set.of("full", "soak", "virtual")));
+                .allSatisfy(tag -> assertThat(tag.value()).isIn(Set.of("full", "soak", "virtual", "seeds")));
     }
 
     private static boolean declaresTests(Class<?> type) {

@@ -2,6 +2,8 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.testing.ManySeeds;
+import io.muster.testing.SeedCounts;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("virtual")
 final class ShardSimulationTest {
     private static final int SEEDS = 13;
-    private static final int ADVERTISED_SEEDS = 2;
+    private static final int ADVERTISED_SEEDS = SeedCounts.of(2);
 
     @TempDir
     private Path directory;
@@ -27,6 +29,7 @@ final class ShardSimulationTest {
     }
 
     @Test
+    @ManySeeds
     void steppingAside_losesNothing_whateverHappens() {
         Seeds.forEachCounted(
                 "stepping aside",

@@ -6,6 +6,8 @@ import io.muster.cluster.simulation.clients.TimedConsumer;
 import io.muster.cluster.simulation.machine.VirtualTime;
 import io.muster.gateway.message.ClientSoftware;
 import io.muster.raft.apply.DrivenStateMachine;
+import io.muster.testing.ManySeeds;
+import io.muster.testing.SeedCounts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A member joins over a slow network, at the default settings. A delay below the configured interval costs it nothing on Kafka. */
+@ManySeeds
 final class SlowResponsesSimulationTest {
     private static final String GROUP = "slow";
-    private static final int SEEDS = 2;
+    private static final int SEEDS = SeedCounts.of(2);
     private static final long COMMIT_MILLIS = 5_000;
     private static final long SLOW_MILLIS = 40_000;
 

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The excuses leave times in a life at which the verdict finds a fault of their kind. */
+@Tag("full")
+@Tag("virtual")
 class PlantedFaultsTest {
     private static final List<List<Group>> LIVES = LongStream.range(0, Integer.getInteger("twin.lives", 20))
             .mapToObj(i -> Life.draw(1 + i, true))

@@ -10,6 +10,8 @@ import io.muster.core.value.topology.Topology;
 import io.muster.core.versions.TopologyVerdict;
 import io.muster.rpc.proto.AdminWire.TopologyCheck;
 import io.muster.rpc.proto.AdminWire.TopologyCheck.Verdict;
+import io.muster.testing.ManySeeds;
+import io.muster.testing.SeedCounts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,9 +29,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Edits real DSL programs at random, and holds the verdicts against who really owns each store. */
+@ManySeeds
 class RandomEditsTest {
     private static final int FIRST_SEED = Integer.getInteger("edits.seed", 0);
-    private static final int RUNS = Integer.getInteger("edits.runs", 25);
+    private static final int RUNS = Integer.getInteger("edits.runs", SeedCounts.of(25));
     private static final int EDITS_PER_RUN = 8;
 
     private final Map<String, Integer> counts = new TreeMap<>();

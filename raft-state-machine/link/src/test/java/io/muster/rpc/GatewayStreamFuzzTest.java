@@ -17,6 +17,7 @@ import io.muster.session.ConnectedGateways;
 import io.muster.session.GatewayWarning;
 import io.muster.session.OneShard;
 import io.muster.support.Scheduler;
+import io.muster.testing.ManySeeds;
 import io.muster.wire.CommandCodec;
 import io.muster.wire.MutatedBytes;
 import io.muster.wire.OperationCodec;
@@ -41,6 +42,7 @@ import net.jqwik.api.statistics.Statistics;
  * the shard's topics and was asked for a broker operation, so that reports of both are taken. {@code -Djqwik.tries.default=N} for
  * longer runs. A failure is made as small as it gets, printed with its seed, and tried first in the next run.
  */
+@ManySeeds
 class GatewayStreamFuzzTest {
     private static final List<Class<? extends Command>> COMMANDS =
             List.of(ConsumerHeartbeat.class, StreamsHeartbeat.class, GroupCommand.class, CommitCommand.class);

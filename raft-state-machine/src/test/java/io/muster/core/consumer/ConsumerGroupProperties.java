@@ -7,6 +7,7 @@ import io.muster.core.PoolChecks;
 import io.muster.core.message.ConsumerGroupRecord;
 import io.muster.core.state.Group;
 import io.muster.core.value.GroupState;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random lives of a group whose members keep to the protocol; a failing one is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 @Tag("virtual")
 class ConsumerGroupProperties {
     @Property(tries = 250)

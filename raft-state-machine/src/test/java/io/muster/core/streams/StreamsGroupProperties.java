@@ -13,6 +13,7 @@ import io.muster.core.streams.state.TaskInputs;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.topology.Topology;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random lives of a group whose members keep to the protocol; a failing one is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 @Tag("virtual")
 class StreamsGroupProperties {
     @Property(tries = 125)

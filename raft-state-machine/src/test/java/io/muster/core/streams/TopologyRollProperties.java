@@ -10,6 +10,7 @@ import io.muster.core.streams.state.StreamsGroup;
 import io.muster.core.streams.topology.PartitionsWithoutReader;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.topic.TopicCatalogue;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import io.muster.testing.RollChecks;
 import io.muster.testing.RollChecks.Runner;
@@ -23,6 +24,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random versions run side by side in one group; a failing life is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 @Tag("virtual")
 class TopologyRollProperties {
     @Property(tries = 30)

@@ -6,12 +6,15 @@ import io.muster.admin.load.LoadAdvice.Verdict;
 import io.muster.admin.load.SimulatedMember.Kind;
 import io.muster.core.load.Layout;
 import io.muster.core.value.load.UnitId;
+import io.muster.testing.ManySeeds;
+import io.muster.testing.SeedCounts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,7 +47,7 @@ class LoadSimulationTest {
      */
     private static void checkSeeds(int allowedPerThousand, LongConsumer check) {
         long from = Long.getLong("load.from", 0);
-        int runs = Integer.getInteger("load.runs", 40);
+        int runs = Integer.getInteger("load.runs", SeedCounts.of(40));
         List<String> failures = new ArrayList<>();
         for (long seed = from; seed < from + runs; seed++) {
             try {
@@ -58,6 +61,7 @@ class LoadSimulationTest {
     }
 
     @Test
+    @ManySeeds
     void randomGroup_endsItsMoves_andIsNoWorseOffThanWithoutThem() {
         checkSeeds(45, seed -> {
             SimulatedLoad balanced = RandomLoads.any(seed).afterEvents().run(90 * MINUTE);
@@ -77,6 +81,7 @@ class LoadSimulationTest {
     }
 
     @Test
+    @ManySeeds
     void healthyGroup_getsNoWarning_noRepair_noMove_andNoAdviceToGrow() {
         checkSeeds(10, seed -> {
             RandomLoads drawn = RandomLoads.healthy(seed);
@@ -91,6 +96,7 @@ class LoadSimulationTest {
     }
 
     @Test
+    @ManySeeds
     void batchesThatTakeVaryingTimes_areNoOverload() {
         checkSeeds(10, seed -> {
             SimulatedLoad group = new SimulatedLoad(seed, 9, 3);
@@ -390,6 +396,8 @@ class LoadSimulationTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void thousandMembersOfWhichATenthAreSlow_areRelievedWithinThreeMinutes() {
         SimulatedLoad group = new SimulatedLoad(1, 10_000, 1_000);
         Arrays.fill(group.rates, 1);

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,8 @@ class MembersNeededTest {
     /** Prints a row of the table in load-balancing.md. */
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void workload_costsLessThanWithTheDefaultThresholdOfLag(ScaledWorkload workload) {
         SimulatedAutoscaler alone =
                 byMembersNeeded(workload.group(1).withTrials(true)).until(WAVE_SECONDS);

@@ -13,6 +13,7 @@ import io.muster.core.state.LeaderMemory;
 import io.muster.core.value.TimerKey;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.claim.ClaimIdentity;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Random histories of commits, hand-overs, fences, lost reports and new leaders, before a model of the upstream broker. */
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class ClaimProperties {
     private static final List<String> MEMBERS = List.of("a", "b", "c");
 

@@ -2,6 +2,7 @@ package io.muster.core.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class PersistentMapProperties {
     /** A number of 0 or more is put, one below 0 takes its opposite away. */
     @Property(tries = 500)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.load.Layout;
 import io.muster.core.value.load.UnitId;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** The targets of a group with random weights. {@link PlannedGroup#owners} checks that each partition has one eligible owner. */
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class LoadPlacementProperties {
     private static final List<String> SUBSCRIPTIONS = List.of("foo,bar,baz", "foo,bar,baz", "foo,bar", "foo", "baz");
 

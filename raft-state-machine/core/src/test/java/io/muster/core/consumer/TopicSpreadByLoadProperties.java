@@ -7,6 +7,7 @@ import io.muster.core.load.WeightedPlacement;
 import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.load.LoadWeights;
 import io.muster.core.value.load.UnitId;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -25,6 +26,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** How even joins and leaves keep each topic, and the total, in a group with stored weights. */
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class TopicSpreadByLoadProperties {
     @Property(tries = 100)
     void rollingRestart_givesNobodyMoreThanItsShareOfATopic(@ForAll long seed, @ForAll boolean surges) {

@@ -22,6 +22,7 @@ import io.muster.core.value.member.MemberSelector;
 import io.muster.core.value.steering.ConstraintRequest;
 import io.muster.core.value.steering.HypotheticalChange;
 import io.muster.core.value.steering.PartitionScope;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +42,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Applications of any kind that are assigned by load. A failing one is replayed from its seed. */
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 @SuppressWarnings("NullAway.Init")
 class StreamsLoadProperties {
     private static final int TRIES = 30;

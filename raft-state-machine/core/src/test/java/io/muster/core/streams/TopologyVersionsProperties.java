@@ -17,6 +17,7 @@ import io.muster.core.value.topology.TopologyPolicy;
 import io.muster.core.value.topology.TopologyVersion;
 import io.muster.core.value.topology.TopologyVersion.State;
 import io.muster.core.versions.VersionRecords;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random joins with more topologies than a group remembers, mixed with leaves, timeouts and an operator's commands. */
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class TopologyVersionsProperties {
     private static final List<String> OPTIONAL_TOPICS = List.of("b", "c", "+s", "+t", "+u");
 

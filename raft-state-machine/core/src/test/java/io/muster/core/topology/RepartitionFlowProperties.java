@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.streams.TopologyNotation;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.Topology.Subtopology;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class RepartitionFlowProperties {
     /** A source topic's name is its partition count. */
     private static final ToIntFunction<String> EXTERNAL = Integer::parseInt;

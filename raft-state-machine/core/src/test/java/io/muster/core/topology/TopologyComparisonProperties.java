@@ -6,6 +6,7 @@ import io.muster.core.streams.TopologyNotation;
 import io.muster.core.topology.TopologyDifference.Verdict;
 import io.muster.core.value.topology.Topology;
 import io.muster.core.value.topology.Topology.Subtopology;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Random pairs of topologies, of which the second is the first with a few edits. */
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class TopologyComparisonProperties {
     private static final List<String> TOPICS = List.of("a", "b", "c", "*p", "*q", "+s", "+t", "+u", ">p", ">q");
 

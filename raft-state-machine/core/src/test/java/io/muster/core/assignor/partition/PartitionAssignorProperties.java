@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.collection.Partitions;
 import io.muster.core.value.topic.PartitionRacks;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +21,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class PartitionAssignorProperties {
     @Property(tries = 500)
     void assign_anyMembers_givesEachSubscribedPartitionToOneSubscriber(@ForAll long seed) {

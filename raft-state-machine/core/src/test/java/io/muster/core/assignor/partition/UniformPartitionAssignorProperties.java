@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.muster.core.Cost;
 import io.muster.core.assignor.partition.PartitionAssignor.Member;
 import io.muster.core.assignor.partition.PartitionAssignor.Subscription;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +22,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class UniformPartitionAssignorProperties {
     /** More than all moves together. */
     private static final int OTHER_RACK_COST = 1_000;

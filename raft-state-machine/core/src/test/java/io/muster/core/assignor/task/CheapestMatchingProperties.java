@@ -3,6 +3,7 @@ package io.muster.core.assignor.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.assignor.task.CheapestMatching.Bin;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class CheapestMatchingProperties {
     private static final int OUTSIDE = 1_000_000;
     private static final int FORBIDDEN = -1;

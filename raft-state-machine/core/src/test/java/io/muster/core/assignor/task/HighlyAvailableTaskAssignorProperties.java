@@ -6,6 +6,7 @@ import io.muster.core.assignor.task.TaskAssignor.Member;
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
 import io.muster.core.collection.Partitions;
 import io.muster.core.value.assignment.TaskAssignment;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.Objects;
 import java.util.Random;
@@ -16,6 +17,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class HighlyAvailableTaskAssignorProperties {
     private final HighlyAvailableTaskAssignor assignor = new HighlyAvailableTaskAssignor();
 

@@ -7,6 +7,7 @@ import io.muster.core.assignor.task.TaskAssignor.Subtopology;
 import io.muster.core.assignor.task.TaskAssignor.Tasks;
 import io.muster.core.collection.Partitions;
 import io.muster.core.value.assignment.TaskAssignment;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class StickyTaskAssignorProperties {
     private final StickyTaskAssignor assignor = new StickyTaskAssignor();
 

@@ -12,6 +12,7 @@ import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.load.LoadMove;
 import io.muster.core.value.load.LoadPlan;
 import io.muster.core.value.load.LoadWeights;
+import io.muster.testing.ManySeeds;
 import io.muster.testing.PropertySeeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 @AddLifecycleHook(PropertySeeds.class)
+@ManySeeds
 class WeightedTaskAssignorProperties {
     @Property(tries = 500)
     void assign_throughAnyLife_keepsCopiesApart_andComesToRest(@ForAll long seed) {
