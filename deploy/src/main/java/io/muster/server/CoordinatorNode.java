@@ -62,6 +62,7 @@ import java.util.stream.IntStream;
 final class CoordinatorNode implements AutoCloseable {
     private final MusterConfig config;
     private final ClusterMembership membership;
+    private final ReleaseFloor floor;
     private final DiskWatch disk;
     private final RpcServer server;
     private final Host host;
@@ -96,7 +97,13 @@ final class CoordinatorNode implements AutoCloseable {
             BooleanSupplier isRunning) {}
 
     private CoordinatorNode(
-            MusterConfig config, ClusterMembership membership, DiskWatch disk, RpcServer server, Host host) {
+            MusterConfig config,
+            ClusterMembership membership,
+            ReleaseFloor floor,
+            DiskWatch disk,
+            RpcServer server,
+            Host host) {
+        this.floor = floor;
         this.config = config;
         this.membership = membership;
         this.disk = disk;
@@ -109,6 +116,7 @@ final class CoordinatorNode implements AutoCloseable {
                         config.cluster().takeOverClaims(),
                         config.coordinator()),
                 disk,
+                floor::isSupported,
                 host.wallClock(),
                 host.fatalHandler());
         NodeIdentity identity = membership.identity();
@@ -152,17 +160,23 @@ final class CoordinatorNode implements AutoCloseable {
     /**
      * Opens its port and begins its start; {@link #awaitStart} completes that.
      *
-     * @throws StartException if a port or the data directory cannot be had, or the directory belongs to another cluster
+     * @throws StartException if a port or the data directory cannot be had, the directory belongs to another cluster, or another node is too old
      */
     static CoordinatorNode open(MusterConfig config, Host host) throws StartException {
         requireFree(config, "raft", config.self().raft());
         requireFree(config, "rpc", config.self().rpc());
         DiskWatch disk = measureDisk(config);
         ClusterMembership membership = ClusterMembership.check(config.membership());
+        ReleaseFloor floor = ReleaseFloor.check(
+                config.node().id(),
+                membership.identity().nodes(),
+                config.cluster().credentials(),
+                host.fatalHandler());
         RpcServer server = listen(config, membership);
         try {
-            return new CoordinatorNode(config, membership, disk, server, host);
+            return new CoordinatorNode(config, membership, floor, disk, server, host);
         } catch (RuntimeException e) {
+            floor.close();
             server.close();
             throw e;
         }
@@ -336,6 +350,7 @@ final class CoordinatorNode implements AutoCloseable {
 
     @Override
     public void close() {
+        floor.close();
         disk.close();
         server.close();
         admin.close();

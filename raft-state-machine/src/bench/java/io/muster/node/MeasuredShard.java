@@ -67,7 +67,8 @@ final class MeasuredShard implements ReplicatedLog, ShardAnnouncements, AutoClos
                 thread,
                 clock,
                 new RandomIds(),
-                new ClusterIdentity("sizing", "sizing", 1, List.of("1")));
+                new ClusterIdentity("sizing", "sizing", 1, List.of("1")),
+                () -> true);
         this.applier = new EntryApplier(store);
         this.leader = new ShardLeader(0, GroupEngine.create(), config, ports);
     }

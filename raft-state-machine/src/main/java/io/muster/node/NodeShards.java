@@ -53,6 +53,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -97,9 +98,15 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
      * Nothing is led before {@link #attach}.
      *
      * @param disk new groups are refused while it is nearly full
+     * @param floorSupported as in {@link ShardPorts}
      * @param fatalHandler called when a shard's thread fails: the process must end
      */
-    public NodeShards(NodeConfig config, DiskWatch disk, InstantSource wallClock, FatalHandler fatalHandler) {
+    public NodeShards(
+            NodeConfig config,
+            DiskWatch disk,
+            BooleanSupplier floorSupported,
+            InstantSource wallClock,
+            FatalHandler fatalHandler) {
         this.disk = disk;
         this.nodeId = config.nodeId();
         this.takeOverClaims = config.takeOverClaims();
@@ -133,7 +140,8 @@ public final class NodeShards implements LocalShards, LocalNode, AutoCloseable {
                             thread,
                             clock,
                             ids,
-                            founding),
+                            founding,
+                            floorSupported),
                     memory));
         }
         disk.listen(state -> leaders.forEach(leader -> leader.refuseNewGroups(state.isWorseThan(DiskState.LOW))));

@@ -54,7 +54,8 @@ final class ScratchShard implements ReplicatedLog, ShardAnnouncements {
                 thread,
                 new SystemClock(InstantSource.system()),
                 new RandomIds(),
-                new ClusterIdentity(NAME, NAME, 1, List.of(NAME)));
+                new ClusterIdentity(NAME, NAME, 1, List.of(NAME)),
+                () -> true);
         this.leader = new ShardLeader(NUMBER, GroupEngine.create(), CoordinatorConfig.defaults(NAME), ports);
         // A busy node can keep the warm-up waiting for longer than a session lasts.
         leader.holdSessions(groupId -> true);

@@ -153,21 +153,43 @@ final class Leadership {
      */
     private void proposeFirstChange() {
         try {
-            String freshId = ports.ids().freshId();
-            ClaimLineage lineage = ClaimLineage.latest(ports.groups().claimMarks(), freshId);
-            restoredAtMillis = lineage.restoredAtMillis();
-            budget.setLimits(ports.groups().tenantLimits());
-            ShardChange change = new ShardChange(
-                    ports.groups().isNew() ? FeatureLevel.SUPPORTED : 0,
-                    lineage.mark(freshId),
-                    ports.groups().identity().isPresent() ? null : ports.founding());
-            var _ = changes.propose(change).thenAccept(applied -> onFirstChange(applied, null));
+            var _ = firstChange()
+                    .whenComplete((applied, failure) -> onFirstChange(failure == null && applied, failure));
         } catch (RuntimeException e) {
             onFirstChange(false, e);
         }
     }
 
-    private void onFirstChange(boolean applied, @Nullable RuntimeException cause) {
+    /** No decision is made below the floor, so the first change raises a shard that an older release has left there (ADR 2). */
+    private CompletableFuture<Boolean> firstChange() {
+        if (ports.groups().isNew()) {
+            return proposeMark(FeatureLevel.SUPPORTED);
+        }
+        if (ports.groups().featureLevel() >= FeatureLevel.FLOOR) {
+            return proposeMark(0);
+        }
+        if (!ports.floorSupported().getAsBoolean()) {
+            LOG.atInfo()
+                    .addKeyValue("shard", term.inbox().shard())
+                    .log("the shard waits for a majority of nodes that support feature level " + FeatureLevel.FLOOR);
+            return CompletableFuture.completedFuture(false);
+        }
+        return InheritedCommits.requireFences(ports.groups(), proposals)
+                .thenCompose(written ->
+                        written ? proposeMark(FeatureLevel.FLOOR) : CompletableFuture.completedFuture(false));
+    }
+
+    /** @param level to which the shard is raised; 0 if it is not */
+    private CompletableFuture<Boolean> proposeMark(int level) {
+        String freshId = ports.ids().freshId();
+        ClaimLineage lineage = ClaimLineage.latest(ports.groups().claimMarks(), freshId);
+        restoredAtMillis = lineage.restoredAtMillis();
+        budget.setLimits(ports.groups().tenantLimits());
+        return changes.propose(new ShardChange(
+                level, lineage.mark(freshId), ports.groups().identity().isPresent() ? null : ports.founding()));
+    }
+
+    private void onFirstChange(boolean applied, @Nullable Throwable cause) {
         active = applied;
         if (!applied && !term.hasEnded()) {
             LOG.atWarn()

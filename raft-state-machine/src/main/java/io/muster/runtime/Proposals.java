@@ -62,6 +62,16 @@ record Proposals(
         return proposal(nextEntry(List.of(), change)).thenApplyAsync(Applied.class::isInstance, term.inbox()::put);
     }
 
+    /** Proposes records that no decision has made; completes on the shard's thread, with whether all are applied and the term goes on. */
+    CompletableFuture<Boolean> write(List<GroupBatch> batches) {
+        return proposal(nextEntry(batches, ShardChange.NONE))
+                .thenApplyAsync(
+                        outcome -> outcome instanceof Applied(var verdicts)
+                                && !verdicts.contains(ProposalOutcome.Verdict.CONFLICT)
+                                && !term.hasEnded(),
+                        term.inbox()::put);
+    }
+
     /** Whether this node still leads; completes on any thread, never exceptionally. */
     CompletableFuture<Boolean> confirmLeadership() {
         try {

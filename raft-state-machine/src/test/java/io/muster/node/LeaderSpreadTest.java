@@ -357,6 +357,7 @@ final class LeaderSpreadTest {
         NodeShards shards = new NodeShards(
                 new NodeConfig(id, new ClusterIdentity("test", "", 3, IDS), false, CoordinatorConfig.defaults("test")),
                 DiskWatch.of(dir, new DiskLimits(0, 0, 0, Long.MAX_VALUE), 3),
+                () -> true,
                 InstantSource.system(),
                 onFatal);
         SpreadingNode node =

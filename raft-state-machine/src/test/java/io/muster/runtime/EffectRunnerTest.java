@@ -32,7 +32,8 @@ final class EffectRunnerTest {
                     shard,
                     shard,
                     () -> "id",
-                    new ClusterIdentity("test", "", 1, List.of("1"))),
+                    new ClusterIdentity("test", "", 1, List.of("1")),
+                    () -> true),
             outcomes::add);
 
     @Test

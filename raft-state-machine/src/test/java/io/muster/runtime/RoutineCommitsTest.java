@@ -141,11 +141,59 @@ final class RoutineCommitsTest extends RunningGroupFixture {
         admit(commit("g", RECORDED, 0));
     }
 
-    @Test
-    void commit_atAnEarlierFeatureLevel_afterAFailOver_waitsForTheFence() {
-        shard.setFeatureLevel(FeatureLevel.ROUTINE_COMMITS - 1);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void commit_afterTheRaiseToTheFloor_waitsForOneFence_whicheverLeaderMakesIt(int leaders) {
+        groupIds(100).forEach(groupId -> shard.joined(groupId, "m"));
+        shard.setFeatureLevel(9);
 
-        assertWaitsForANewLeadersFence(RECORDED);
+        for (int leader = 0; leader < leaders; leader++) {
+            failOver();
+            shard.run(10);
+        }
+
+        assertThat(shard.featureLevel()).isEqualTo(FeatureLevel.FLOOR);
+        assertThat(claims.fenced()).doesNotContain("g");
+        assertWaitsForTheFence(RECORDED);
+        claims.hold(BrokerOperation.Fence.class);
+        failOver();
+        admit(commit("g", RECORDED, 0));
+    }
+
+    @Test
+    void shardBelowTheFloor_writesAndDecidesNothing_untilTheVotersSupportIt() {
+        shard.setFeatureLevel(FeatureLevel.FLOOR - 1);
+        shard.setFloorSupported(false);
+        int entries = shard.entries();
+        failOver();
+
+        CompletableFuture<Response> refused = submit(beat("g", "m", epoch));
+        shard.run(5_000);
+
+        assertThat(refused.getNow(null))
+                .isInstanceOfSatisfying(
+                        Response.Refused.class,
+                        answer -> assertThat(answer.error()).isEqualTo(GroupError.COORDINATOR_NOT_AVAILABLE));
+        assertThat(shard.entries()).isEqualTo(entries);
+
+        shard.setFloorSupported(true);
+        shard.run(1_100);
+
+        assertThat(shard.featureLevel()).isEqualTo(FeatureLevel.FLOOR);
+        assertThat(shard.ask(beat("g", "m", epoch))).isInstanceOf(ConsumerHeartbeatResponse.class);
+    }
+
+    @Test
+    void raiseToTheFloor_whoseRecordsMayBeLost_isRepeated() {
+        shard.setFeatureLevel(9);
+        shard.nextIsLate();
+        failOver();
+        assertThat(shard.featureLevel()).isEqualTo(9);
+
+        shard.run(1_100);
+
+        assertThat(shard.featureLevel()).isEqualTo(FeatureLevel.FLOOR);
+        assertWaitsForTheFence(RECORDED);
     }
 
     @Test

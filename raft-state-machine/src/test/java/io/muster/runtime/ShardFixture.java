@@ -92,6 +92,7 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
     private boolean storeFailsOnce;
     private boolean holding;
     private boolean confirms = true;
+    private boolean floorSupported = true;
     private boolean topicsSilent;
     private ToIntFunction<String> partitions = topic -> 3;
     private long now = 1_000_000;
@@ -134,7 +135,8 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
                 this,
                 this,
                 () -> "id-" + ++lastId,
-                new ClusterIdentity("test", "incarnation", 1, List.of("1")));
+                new ClusterIdentity("test", "incarnation", 1, List.of("1")),
+                () -> floorSupported);
         this.leader = new ShardLeader(0, engine, config, ports, memory);
     }
 
@@ -348,6 +350,10 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         store.apply(batch, new AppliedIndex(term, index++));
     }
 
+    void setFloorSupported(boolean supported) {
+        floorSupported = supported;
+    }
+
     /** Takes over what a restore makes of another shard's store. */
     public void restoreFrom(ShardFixture backedUp) {
         RestoredRecords records = new RestoredRecords(Instant.ofEpochMilli(backedUp.now), Instant.ofEpochMilli(now));
@@ -368,6 +374,11 @@ final class ShardFixture implements ReplicatedLog, TimerService, AppliedGroups, 
         }
         loads++;
         return stored.load(groupId);
+    }
+
+    @Override
+    public Token token(String groupId) {
+        return stored.token(groupId);
     }
 
     /** How many groups the leader has read from the store. */

@@ -107,6 +107,10 @@ public final class MusterNode implements AutoCloseable {
         return place.config();
     }
 
+    public Path dataDirectory() {
+        return place.data();
+    }
+
     /** The options with which an admin command asks this node as an operator. */
     public List<String> adminOptions() {
         return List.of("--admin=" + adminAddress(), layout.operatorOption());

@@ -122,6 +122,14 @@ final class OpenedFixture implements AutoCloseable {
         return group;
     }
 
+    /** Of each shard on each node. */
+    List<Integer> featureLevels() {
+        return admin().clusterStatus(ClusterStatusRequest.getDefaultInstance()).getNodesList().stream()
+                .flatMap(node -> node.getShardsList().stream())
+                .map(ShardState::getFeatureLevel)
+                .toList();
+    }
+
     /** A node that lagged must catch up, and have the same bytes as the others. */
     void awaitEqualStores() {
         untilAnswered(() -> {

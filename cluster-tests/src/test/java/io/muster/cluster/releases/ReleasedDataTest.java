@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codec.RestoredRecords;
+import io.muster.core.message.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +59,7 @@ class ReleasedDataTest {
             assertThat(differences("list", printed.get("list"), cluster.list())).isEmpty();
             assertSameGroups(printed, cluster);
             cluster.awaitEqualStores();
+            assertThat(cluster.featureLevels()).containsOnly(FeatureLevel.FLOOR);
         }
     }
 
@@ -70,6 +72,7 @@ class ReleasedDataTest {
         try (OpenedFixture cluster = OpenedFixture.restore(directory.resolve(BACKUP), timeOf(printed))) {
             assertThat(cluster.list().get("groups")).hasSameSizeAs(printed.at("/list/groups"));
             assertSameGroups(printed, cluster);
+            assertThat(cluster.featureLevels()).containsOnly(FeatureLevel.SUPPORTED);
         }
     }
 

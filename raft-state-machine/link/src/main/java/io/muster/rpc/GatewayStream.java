@@ -13,6 +13,7 @@ import io.muster.core.limit.RefusalReason;
 import io.muster.core.limit.ServiceLimit;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.Command;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.rpc.proto.Wire;
@@ -60,9 +61,10 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     private static final int GROUPS_PER_FRAME = 100;
 
-    /** Gateways name their feature level from level 5 on. */
-    private static final int LAST_UNANNOUNCED_LEVEL = 4;
+    private static final String TOO_OLD = "the gateway runs a release before 0.7.0, which this cluster does not serve."
+            + " Stop its process, and start it with the nodes' release";
 
+    private static final RefusedPeerLog OLDER_GATEWAYS = new RefusedPeerLog("a gateway is refused");
     private static final Logger LOG = LoggerFactory.getLogger(GatewayStream.class);
 
     private final ServerCallStreamObserver<Wire.NodeFrame> out;
@@ -350,12 +352,17 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             close(Status.FAILED_PRECONDITION.withDescription("at node " + node.nodeId() + ", " + difference.get()));
             return;
         }
+        if (hello.getSupportedFeatureLevel() < FeatureLevel.FLOOR) {
+            OLDER_GATEWAYS.add(hello.getGatewayId(), TOO_OLD);
+            close(Status.FAILED_PRECONDITION.withDescription(TOO_OLD));
+            return;
+        }
         if (hello.getGatewayId().isEmpty() || !gatewayId.isEmpty()) {
             throw new InvalidFrameException("a second hello, or one without a gateway id");
         }
         gatewayId = hello.getGatewayId();
         version = hello.getVersion();
-        supportedFeatureLevel = Math.max(LAST_UNANNOUNCED_LEVEL, hello.getSupportedFeatureLevel());
+        supportedFeatureLevel = hello.getSupportedFeatureLevel();
         send(Wire.NodeFrame.newBuilder()
                 .setWelcome(Wire.Welcome.newBuilder()
                         .setCluster(ValueCodec.encode(node.cluster()))

@@ -3,6 +3,7 @@ package io.muster.session;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.codec.value.ValueCodec;
 import io.muster.core.message.Command;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.claim.ClaimMarks;
@@ -24,7 +25,8 @@ public class OneShard implements LocalShards {
         return Wire.GatewayFrame.newBuilder()
                 .setHello(Wire.Hello.newBuilder()
                         .setCluster(ValueCodec.encode(NODE.configured()))
-                        .setGatewayId(gatewayId))
+                        .setGatewayId(gatewayId)
+                        .setSupportedFeatureLevel(FeatureLevel.FLOOR))
                 .build();
     }
 

@@ -3,6 +3,7 @@ package io.muster.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.muster.core.message.Command;
+import io.muster.core.message.FeatureLevel;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
@@ -81,6 +82,18 @@ final class GatewayStreamTest {
         assertThat(out.frames.stream().flatMap(sent -> sent.getReplies().getRepliesList().stream()))
                 .extracting(reply -> reply.getResponse().getRefused().getError())
                 .containsExactly("GROUP_ID_NOT_FOUND", "COORDINATOR_NOT_AVAILABLE", "GROUP_ID_NOT_FOUND");
+    }
+
+    @Test
+    void gatewayBelowTheFloor_getsNoWelcome_andNoAnswer() {
+        Wire.GatewayFrame.Builder hello = OneShard.hello("gateway").toBuilder();
+        hello.getHelloBuilder().setSupportedFeatureLevel(FeatureLevel.FLOOR - 1);
+
+        stream.onNext(hello.build());
+        stream.ownedGroups(change(1, List.of("a"), List.of()));
+        sender.forEach(Runnable::run);
+
+        assertThat(out.frames).isEmpty();
     }
 
     private List<Wire.OwnedGroups> sent() {

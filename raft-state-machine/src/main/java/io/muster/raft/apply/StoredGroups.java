@@ -28,6 +28,11 @@ public record StoredGroups(Supplier<ShardStore> store) implements AppliedGroups 
     }
 
     @Override
+    public Token token(String groupId) {
+        return StoredRecords.tokenOf(store.get(), groupId);
+    }
+
+    @Override
     public List<HistoryEntry> history(String groupId) {
         return StoredRecords.history(store.get(), groupId);
     }

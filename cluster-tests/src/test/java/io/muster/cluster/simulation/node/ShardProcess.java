@@ -99,7 +99,8 @@ public final class ShardProcess implements ReplicatedLog, TimerService, RaftPeer
                 this,
                 node.clock(),
                 () -> "id-" + node.id() + "-" + incarnation + "-" + lastId++,
-                SimulatedConfig.IDENTITY);
+                SimulatedConfig.IDENTITY,
+                () -> true);
         this.shard = new ShardLeader(0, engine, cluster.config(), ports);
     }
 

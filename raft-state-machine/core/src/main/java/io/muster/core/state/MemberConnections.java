@@ -104,11 +104,14 @@ public final class MemberConnections {
      */
     public static void setUnrecordedCommits(GroupDraft draft, boolean possible) {
         if (possible != hasUnrecordedCommits(draft.group())) {
-            RecordedConnection any = new RecordedConnection(
-                    possible ? "any" : "", draft.context().time());
-            draft.emit(new CommonRecord.CommitConnectionSet(
-                    "", RecordedConnections.NONE.with(ConnectionUse.COMMITS, any)));
+            draft.emit(unrecordedCommits(possible, draft.context().time()));
         }
+    }
+
+    /** The record that {@link #setUnrecordedCommits} writes. */
+    public static CommonRecord unrecordedCommits(boolean possible, ShardTime time) {
+        RecordedConnection any = new RecordedConnection(possible ? "any" : "", time);
+        return new CommonRecord.CommitConnectionSet("", RecordedConnections.NONE.with(ConnectionUse.COMMITS, any));
     }
 
     /** Whether the log shows a commit of any present member. Costs O(members). */

@@ -16,6 +16,9 @@ public interface AppliedGroups {
     /** The current records of a group, in replay order; empty for an unknown group. */
     StoredGroup load(String groupId);
 
+    /** The token that {@link #load} would give, without reading the records. */
+    Token token(String groupId);
+
     /** The history of a group, oldest first; at most {@link HistoryEntry#LIMIT} entries. */
     List<HistoryEntry> history(String groupId);
 
