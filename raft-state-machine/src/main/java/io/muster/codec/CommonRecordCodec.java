@@ -1,5 +1,8 @@
 package io.muster.codec;
 
+import static io.muster.codec.RecordWrites.newRecord;
+import static io.muster.codec.RecordWrites.put;
+
 import io.muster.codec.proto.Records;
 import io.muster.codec.value.SeekCodec;
 import io.muster.codec.value.UnknownRecordException;
@@ -21,178 +24,157 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Translates the records that groups of every type share. */
-public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, CommonRecord.Handler<StoreBatch> {
+public final class CommonRecordCodec {
     /** Every release marks a stored suspension only by this detail, so it must never change. */
     private static final String STORED_SUSPENSION = "stepped aside while offsets are deleted";
 
-    @Override
-    public StoreBatch on(CommonRecord.GroupDeleted deleted) {
-        return writes.deletePrefix(Section.deletedWithGroup());
-    }
+    private CommonRecordCodec() {}
 
-    @Override
-    public StoreBatch on(CommonRecord.ClaimSet set) {
-        return put(Section.CLAIM.key(), record().setClaimSet(encode(set.claim())));
+    static StoreBatch write(StoreBatch writes, CommonRecord record) {
+        return switch (record) {
+            case CommonRecord.HistoryAppended appended -> appendHistory(writes, appended);
+            case CommonRecord.CommitConnectionSet(var memberId, var connections) ->
+                put(
+                        writes,
+                        Section.COMMIT_CONNECTION.key(memberId),
+                        newRecord().setCommitConnectionSet(encode(connections)));
+            case CommonRecord.ClaimSet(var claim) ->
+                put(writes, Section.CLAIM.key(), newRecord().setClaimSet(encode(claim)));
+            case CommonRecord.GroupDeleted _ -> writes.deletePrefix(Section.deletedWithGroup());
+            case CommonRecord.HistoryForgotten _ -> writes.deletePrefix(Section.HISTORY.key());
+            case CommonRecord.ConfigsSet set -> writeConfigs(writes, set);
+            case CommonRecord.TenantSet(var tenant) ->
+                put(
+                        writes,
+                        Section.TENANT.key(),
+                        newRecord().setTenantSet(Records.TenantSet.newBuilder().setTenant(tenant)));
+            case CommonRecord.TopicBasisSet set -> writeTopicBasis(writes, set);
+            case CommonRecord.SessionRemainderSet set -> writeSessionRemainder(writes, set);
+            case CommonRecord.FreezeSet set -> writeFreeze(writes, set);
+            case CommonRecord.FreezeEnded _ ->
+                writes.delete(Section.FREEZE.key())
+                        .deletePrefix(Section.VACANCY.key())
+                        .deletePrefix(Section.NEWCOMER.key());
+            case CommonRecord.VacancySet set -> writeVacancy(writes, set);
+            case CommonRecord.VacancyClosed(var memberId) -> writes.delete(Section.VACANCY.key(memberId));
+            case CommonRecord.NewcomerSet set -> writeNewcomer(writes, set);
+            case CommonRecord.ConstraintSet(var constraint) ->
+                put(
+                        writes,
+                        Section.CONSTRAINT.key(constraint.id()),
+                        newRecord().setConstraintSet(ValueCodec.encode(constraint)));
+            case CommonRecord.ConstraintEnded(var id) -> writes.delete(Section.CONSTRAINT.key(id));
+            case CommonRecord.ParkedSet set -> writeParked(writes, set);
+            case CommonRecord.SeekSet(var seek) ->
+                put(writes, Section.SEEK.key(), newRecord().setSeekSet(SeekCodec.encode(seek)));
+            case CommonRecord.LoadPlanSet(var plan) ->
+                plan.isEmpty()
+                        ? writes.delete(Section.LOAD_PLAN.key())
+                        : put(writes, Section.LOAD_PLAN.key(), newRecord().setLoadPlanSet(LoadPlanCodec.encode(plan)));
+            case CommonRecord.PoolsSet(var rules) ->
+                rules.isEmpty()
+                        ? writes.delete(Section.POOLS.key())
+                        : put(writes, Section.POOLS.key(), newRecord().setPoolsSet(PoolCodec.encode(rules)));
+            case CommonRecord.PoolPartitionsSet set -> writePoolPartitions(writes, set);
+            case CommonRecord.RepairsSet(var repairs) ->
+                put(writes, Section.REPAIRS.key(), newRecord().setRepairsSet(RepairCodec.encode(repairs)));
+        };
     }
 
     /** Also deletes the entry that falls out of the history's limit. */
-    @Override
-    public StoreBatch on(CommonRecord.HistoryAppended appended) {
+    private static StoreBatch appendHistory(StoreBatch writes, CommonRecord.HistoryAppended appended) {
         long sequence = appended.entry().sequence();
-        put(Section.HISTORY.key(sequence), record().setHistoryAppended(ValueCodec.encode(appended.entry())));
+        put(writes, Section.HISTORY.key(sequence), newRecord().setHistoryAppended(ValueCodec.encode(appended.entry())));
         return sequence > HistoryEntry.LIMIT
                 ? writes.delete(Section.HISTORY.key(sequence - HistoryEntry.LIMIT))
                 : writes;
     }
 
-    @Override
-    public StoreBatch on(CommonRecord.HistoryForgotten forgotten) {
-        return writes.deletePrefix(Section.HISTORY.key());
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.ConfigsSet set) {
+    private static StoreBatch writeConfigs(StoreBatch writes, CommonRecord.ConfigsSet set) {
         return set.configs().isEmpty()
                 ? writes.delete(Section.CONFIGS.key())
                 : put(
+                        writes,
                         Section.CONFIGS.key(),
-                        record().setConfigsSet(Records.ConfigsSet.newBuilder()
-                                .addAllConfigs(ValueCodec.encodeEntries(set.configs()))));
+                        newRecord()
+                                .setConfigsSet(Records.ConfigsSet.newBuilder()
+                                        .addAllConfigs(ValueCodec.encodeEntries(set.configs()))));
     }
 
-    @Override
-    public StoreBatch on(CommonRecord.TenantSet set) {
+    private static StoreBatch writeTopicBasis(StoreBatch writes, CommonRecord.TopicBasisSet set) {
         return put(
-                Section.TENANT.key(),
-                record().setTenantSet(Records.TenantSet.newBuilder().setTenant(set.tenant())));
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.TopicBasisSet set) {
-        return put(
+                writes,
                 Section.TOPIC_BASIS.key(),
-                record().setTopicBasisSet(Records.TopicBasisSet.newBuilder()
-                        .addAllTopics(set.topics().values().stream()
-                                .map(ValueCodec::encode)
-                                .toList())));
+                newRecord()
+                        .setTopicBasisSet(Records.TopicBasisSet.newBuilder()
+                                .addAllTopics(set.topics().values().stream()
+                                        .map(ValueCodec::encode)
+                                        .toList())));
     }
 
-    @Override
-    public StoreBatch on(CommonRecord.CommitConnectionSet set) {
-        return put(
-                Section.COMMIT_CONNECTION.key(set.memberId()),
-                record().setCommitConnectionSet(encode(set.connections())));
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.SessionRemainderSet set) {
+    private static StoreBatch writeSessionRemainder(StoreBatch writes, CommonRecord.SessionRemainderSet set) {
         byte[] key = Section.SESSION_REMAINDER.key(set.memberId());
         return set.leftMillis() == 0
                 ? writes.delete(key)
                 : put(
+                        writes,
                         key,
-                        record().setSessionRemainderSet(
+                        newRecord()
+                                .setSessionRemainderSet(
                                         Records.SessionRemainderSet.newBuilder().setLeftMillis(set.leftMillis())));
     }
 
-    @Override
-    public StoreBatch on(CommonRecord.FreezeSet set) {
+    private static StoreBatch writeFreeze(StoreBatch writes, CommonRecord.FreezeSet set) {
         FreezeState.Terms terms = set.terms();
         return put(
+                writes,
                 Section.FREEZE.key(),
-                record().setFreezeSet(Records.FreezeSet.newBuilder()
-                        .setFrozenAtMillis(terms.frozenAtMillis())
-                        .setDurationMillis(terms.durationMillis())
-                        .setKeepsLost(terms.keepsLost())
-                        .setNote(terms.note())));
+                newRecord()
+                        .setFreezeSet(Records.FreezeSet.newBuilder()
+                                .setFrozenAtMillis(terms.frozenAtMillis())
+                                .setDurationMillis(terms.durationMillis())
+                                .setKeepsLost(terms.keepsLost())
+                                .setNote(terms.note())));
     }
 
-    @Override
-    public StoreBatch on(CommonRecord.FreezeEnded ended) {
-        return writes.delete(Section.FREEZE.key())
-                .deletePrefix(Section.VACANCY.key())
-                .deletePrefix(Section.NEWCOMER.key());
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.VacancySet set) {
+    private static StoreBatch writeVacancy(StoreBatch writes, CommonRecord.VacancySet set) {
         MemberOrigin origin = set.vacancy().origin();
         return put(
+                writes,
                 Section.VACANCY.key(origin.memberId()),
-                record().setVacancySet(Records.VacancySet.newBuilder()
-                        .setInstanceId(origin.instanceId())
-                        .setProcessId(origin.processId())
-                        .setClient(ValueCodec.encode(origin.client()))
-                        .setSinceMillis(set.vacancy().sinceMillis())
-                        .setShare(ValueCodec.encode(set.vacancy().share()))));
+                newRecord()
+                        .setVacancySet(Records.VacancySet.newBuilder()
+                                .setInstanceId(origin.instanceId())
+                                .setProcessId(origin.processId())
+                                .setClient(ValueCodec.encode(origin.client()))
+                                .setSinceMillis(set.vacancy().sinceMillis())
+                                .setShare(ValueCodec.encode(set.vacancy().share()))));
     }
 
-    @Override
-    public StoreBatch on(CommonRecord.VacancyClosed closed) {
-        return writes.delete(Section.VACANCY.key(closed.memberId()));
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.NewcomerSet set) {
+    private static StoreBatch writeNewcomer(StoreBatch writes, CommonRecord.NewcomerSet set) {
         byte[] key = Section.NEWCOMER.key(set.lastingId());
         return set.waits()
-                ? put(key, record().setNewcomerSet(Records.NewcomerSet.getDefaultInstance()))
+                ? put(writes, key, newRecord().setNewcomerSet(Records.NewcomerSet.getDefaultInstance()))
                 : writes.delete(key);
     }
 
-    @Override
-    public StoreBatch on(CommonRecord.ConstraintSet set) {
-        return put(
-                Section.CONSTRAINT.key(set.constraint().id()),
-                record().setConstraintSet(ValueCodec.encode(set.constraint())));
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.ConstraintEnded ended) {
-        return writes.delete(Section.CONSTRAINT.key(ended.id()));
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.ParkedSet set) {
+    private static StoreBatch writeParked(StoreBatch writes, CommonRecord.ParkedSet set) {
         byte[] key = Section.PARKED.key(set.memberId());
         return set.parked().isEmpty()
                 ? writes.delete(key)
                 : put(
+                        writes,
                         key,
-                        record().setParkedSet(Records.ParkedSet.newBuilder()
-                                .setParked(ValueCodec.encodeNames(set.parked()))));
+                        newRecord()
+                                .setParkedSet(Records.ParkedSet.newBuilder()
+                                        .setParked(ValueCodec.encodeNames(set.parked()))));
     }
 
-    @Override
-    public StoreBatch on(CommonRecord.SeekSet set) {
-        return put(Section.SEEK.key(), record().setSeekSet(SeekCodec.encode(set.seek())));
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.LoadPlanSet set) {
-        return set.plan().isEmpty()
-                ? writes.delete(Section.LOAD_PLAN.key())
-                : put(Section.LOAD_PLAN.key(), record().setLoadPlanSet(LoadPlanCodec.encode(set.plan())));
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.PoolsSet set) {
-        return set.rules().isEmpty()
-                ? writes.delete(Section.POOLS.key())
-                : put(Section.POOLS.key(), record().setPoolsSet(PoolCodec.encode(set.rules())));
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.PoolPartitionsSet set) {
+    private static StoreBatch writePoolPartitions(StoreBatch writes, CommonRecord.PoolPartitionsSet set) {
         byte[] key = Section.POOL_PARTITIONS.key(set.name());
         return set.partitions().equals(PoolPartitions.NONE)
                 ? writes.delete(key)
-                : put(key, record().setPoolPartitionsSet(PoolCodec.encode(set.partitions())));
-    }
-
-    @Override
-    public StoreBatch on(CommonRecord.RepairsSet set) {
-        return put(Section.REPAIRS.key(), record().setRepairsSet(RepairCodec.encode(set.repairs())));
+                : put(writes, key, newRecord().setPoolPartitionsSet(PoolCodec.encode(set.partitions())));
     }
 
     static CommonRecord decode(Records.FreezeSet message) {
@@ -241,19 +223,20 @@ public record CommonRecordCodec(StoreBatch writes) implements RecordWriter, Comm
 
     static Records.ClaimSet encode(Claim claim) {
         Records.ClaimSet.Builder message = Records.ClaimSet.newBuilder();
-        if (claim instanceof Claim.Held held) {
-            message.setHeld(Records.ClaimHeld.newBuilder()
-                    .setIdentity(ValueCodec.encode(held.identity()))
-                    .setSessionTimeoutMillis(held.sessionTimeoutMillis()));
-        } else if (claim instanceof Claim.Lost lost) {
-            message.setLost(Records.ClaimLost.newBuilder()
-                    .setDetail(lost.kind() == Claim.Lost.Kind.SUSPENDED ? STORED_SUSPENSION : lost.detail())
-                    .setOpen(lost.open()));
-        } else if (claim instanceof Claim.None none) {
-            message.setNone(Records.NotClaimed.newBuilder()
-                    .setRestartAtMillis(none.restartAtMillis())
-                    .setOffsetsDigest(none.offsets().value())
-                    .setGeneration(none.generation()));
+        switch (claim) {
+            case Claim.Held held ->
+                message.setHeld(Records.ClaimHeld.newBuilder()
+                        .setIdentity(ValueCodec.encode(held.identity()))
+                        .setSessionTimeoutMillis(held.sessionTimeoutMillis()));
+            case Claim.Lost lost ->
+                message.setLost(Records.ClaimLost.newBuilder()
+                        .setDetail(lost.kind() == Claim.Lost.Kind.SUSPENDED ? STORED_SUSPENSION : lost.detail())
+                        .setOpen(lost.open()));
+            case Claim.None none ->
+                message.setNone(Records.NotClaimed.newBuilder()
+                        .setRestartAtMillis(none.restartAtMillis())
+                        .setOffsetsDigest(none.offsets().value())
+                        .setGeneration(none.generation()));
         }
         return message.build();
     }

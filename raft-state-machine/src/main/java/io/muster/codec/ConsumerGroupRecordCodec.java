@@ -1,5 +1,9 @@
 package io.muster.codec;
 
+import static io.muster.codec.RecordWrites.newRecord;
+import static io.muster.codec.RecordWrites.put;
+import static io.muster.codec.RecordWrites.removeMember;
+
 import io.muster.codec.proto.Records;
 import io.muster.codec.value.ValueCodec;
 import io.muster.core.collection.Partitions;
@@ -15,98 +19,105 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /** Translates the records of consumer groups. */
-record ConsumerGroupRecordCodec(StoreBatch writes) implements RecordWriter, ConsumerGroupRecord.Handler<StoreBatch> {
+final class ConsumerGroupRecordCodec {
 
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.GroupSet set) {
+    private ConsumerGroupRecordCodec() {}
+
+    static StoreBatch write(StoreBatch writes, ConsumerGroupRecord record) {
+        return switch (record) {
+            case ConsumerGroupRecord.CurrentSet set ->
+                put(writes, Section.CURRENT.key(set.memberId()), newRecord().setConsumerCurrentSet(encode(set)));
+            case ConsumerGroupRecord.TargetSet set -> writeTarget(writes, set);
+            case ConsumerGroupRecord.GroupSet set -> writeGroup(writes, set);
+            case ConsumerGroupRecord.MemberSet set ->
+                put(writes, Section.MEMBER.key(set.memberId()), newRecord().setConsumerMemberSet(encode(set)));
+            case ConsumerGroupRecord.MemberRemoved(var memberId) -> removeMember(writes, memberId);
+            case ConsumerGroupRecord.PatternResolved resolved -> writePattern(writes, resolved);
+            case ConsumerGroupRecord.PatternForgotten(var pattern) -> writes.delete(Section.PATTERN.key(pattern));
+            case ConsumerGroupRecord.ReconciledSet set -> writeReconciled(writes, set);
+            case ConsumerGroupRecord.MigrationSet set -> writeMigration(writes, set);
+            case ConsumerGroupRecord.SubscriptionsSet set -> writeSubscriptions(writes, set);
+            case ConsumerGroupRecord.PartitionCountsSet set -> writePartitionCounts(writes, set);
+        };
+    }
+
+    private static StoreBatch writeGroup(StoreBatch writes, ConsumerGroupRecord.GroupSet set) {
         return put(
+                writes,
                 Section.GROUP.key(),
-                record().setConsumerGroupSet(Records.ConsumerGroupSet.newBuilder()
-                        .setGroupEpoch(set.groupEpoch())
-                        .setAssignmentEpoch(set.assignmentEpoch())
-                        .setAssignedAtMillis(set.assignedAtMillis())));
+                newRecord()
+                        .setConsumerGroupSet(Records.ConsumerGroupSet.newBuilder()
+                                .setGroupEpoch(set.groupEpoch())
+                                .setAssignmentEpoch(set.assignmentEpoch())
+                                .setAssignedAtMillis(set.assignedAtMillis())));
     }
 
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.MemberSet set) {
-        return put(Section.MEMBER.key(set.memberId()), record().setConsumerMemberSet(encode(set)));
-    }
-
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.MemberRemoved removed) {
-        return GroupRecordCodec.removeMember(writes, removed.memberId());
-    }
-
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.PatternResolved resolved) {
+    private static StoreBatch writePattern(StoreBatch writes, ConsumerGroupRecord.PatternResolved resolved) {
         return put(
+                writes,
                 Section.PATTERN.key(resolved.pattern()),
-                record().setConsumerPatternResolved(
+                newRecord()
+                        .setConsumerPatternResolved(
                                 Records.ConsumerPatternResolved.newBuilder().addAllTopics(resolved.topics())));
     }
 
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.PatternForgotten forgotten) {
-        return writes.delete(Section.PATTERN.key(forgotten.pattern()));
-    }
-
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.TargetSet set) {
+    private static StoreBatch writeTarget(StoreBatch writes, ConsumerGroupRecord.TargetSet set) {
         return put(
+                writes,
                 Section.TARGET.key(set.memberId()),
-                record().setConsumerTargetSet(Records.ConsumerTargetSet.newBuilder()
-                        .setPartitions(ValueCodec.encodeIds(set.partitions()))));
-    }
-
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.CurrentSet set) {
-        return put(Section.CURRENT.key(set.memberId()), record().setConsumerCurrentSet(encode(set)));
+                newRecord()
+                        .setConsumerTargetSet(Records.ConsumerTargetSet.newBuilder()
+                                .setPartitions(ValueCodec.encodeIds(set.partitions()))));
     }
 
     /** The epochs of a current assignment, under a key that stands for all members. */
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.ReconciledSet set) {
+    private static StoreBatch writeReconciled(StoreBatch writes, ConsumerGroupRecord.ReconciledSet set) {
         return put(
+                writes,
                 Section.RECONCILED.key(),
-                record().setConsumerCurrentSet(Records.ConsumerCurrentSet.newBuilder()
-                        .setMemberEpoch(set.epoch())
-                        .setPreviousMemberEpoch(set.previousEpoch())));
+                newRecord()
+                        .setConsumerCurrentSet(Records.ConsumerCurrentSet.newBuilder()
+                                .setMemberEpoch(set.epoch())
+                                .setPreviousMemberEpoch(set.previousEpoch())));
     }
 
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.MigrationSet set) {
+    private static StoreBatch writeMigration(StoreBatch writes, ConsumerGroupRecord.MigrationSet set) {
         Migration migration = set.migration();
         return put(
+                writes,
                 Section.MIGRATION.key(),
-                record().setConsumerMigrationSet(Records.ConsumerMigrationSet.newBuilder()
-                        .setStage(migration.stage().name())
-                        .setSinceMillis(migration.sinceMillis())
-                        .setGeneration(migration.generation())
-                        .addAllTopics(migration.topics())
-                        .setReturning(ValueCodec.encode(migration.returning()))));
+                newRecord()
+                        .setConsumerMigrationSet(Records.ConsumerMigrationSet.newBuilder()
+                                .setStage(migration.stage().name())
+                                .setSinceMillis(migration.sinceMillis())
+                                .setGeneration(migration.generation())
+                                .addAllTopics(migration.topics())
+                                .setReturning(ValueCodec.encode(migration.returning()))));
     }
 
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.SubscriptionsSet set) {
+    private static StoreBatch writeSubscriptions(StoreBatch writes, ConsumerGroupRecord.SubscriptionsSet set) {
         return set.isNone()
                 ? writes.delete(Section.SUBSCRIPTIONS.key())
                 : put(
+                        writes,
                         Section.SUBSCRIPTIONS.key(),
-                        record().setConsumerSubscriptionsSet(Records.ConsumerSubscriptionsSet.newBuilder()
-                                .setSinceMillis(set.sinceMillis())
-                                .addAllTopics(set.topics())
-                                .addAllPatterns(set.patterns())));
+                        newRecord()
+                                .setConsumerSubscriptionsSet(Records.ConsumerSubscriptionsSet.newBuilder()
+                                        .setSinceMillis(set.sinceMillis())
+                                        .addAllTopics(set.topics())
+                                        .addAllPatterns(set.patterns())));
     }
 
-    @Override
-    public StoreBatch on(ConsumerGroupRecord.PartitionCountsSet set) {
+    private static StoreBatch writePartitionCounts(StoreBatch writes, ConsumerGroupRecord.PartitionCountsSet set) {
         return set.counts().isKept()
                 ? put(
+                        writes,
                         Section.PARTITION_COUNTS.key(),
-                        record().setConsumerPartitionCountsSet(Records.ConsumerPartitionCountsSet.newBuilder()
-                                .addAllTopics(set.counts().topics().values().stream()
-                                        .map(ValueCodec::encode)
-                                        .toList())))
+                        newRecord()
+                                .setConsumerPartitionCountsSet(Records.ConsumerPartitionCountsSet.newBuilder()
+                                        .addAllTopics(set.counts().topics().values().stream()
+                                                .map(ValueCodec::encode)
+                                                .toList())))
                 : writes.delete(Section.PARTITION_COUNTS.key());
     }
 

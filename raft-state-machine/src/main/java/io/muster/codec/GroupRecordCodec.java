@@ -22,29 +22,11 @@ public final class GroupRecordCodec {
 
     /** Adds the record's writes, with keys relative to its group. */
     static void encode(GroupRecord record, StoreBatch writes) {
-        record.accept(new GroupRecord.Handler<StoreBatch>() {
-            @Override
-            public StoreBatch on(CommonRecord common) {
-                return common.accept(new CommonRecordCodec(writes));
-            }
-
-            @Override
-            public StoreBatch on(ConsumerGroupRecord consumer) {
-                return consumer.accept(new ConsumerGroupRecordCodec(writes));
-            }
-
-            @Override
-            public StoreBatch on(StreamsGroupRecord streams) {
-                return streams.accept(new StreamsGroupRecordCodec(writes));
-            }
-        });
-    }
-
-    static StoreBatch removeMember(StoreBatch writes, String memberId) {
-        for (Section section : Section.memberSections()) {
-            writes.delete(section.key(memberId));
+        switch (record) {
+            case ConsumerGroupRecord consumer -> ConsumerGroupRecordCodec.write(writes, consumer);
+            case StreamsGroupRecord streams -> StreamsGroupRecordCodec.write(writes, streams);
+            case CommonRecord common -> CommonRecordCodec.write(writes, common);
         }
-        return writes;
     }
 
     /**

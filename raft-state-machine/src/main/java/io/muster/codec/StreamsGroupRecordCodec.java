@@ -1,5 +1,9 @@
 package io.muster.codec;
 
+import static io.muster.codec.RecordWrites.newRecord;
+import static io.muster.codec.RecordWrites.put;
+import static io.muster.codec.RecordWrites.removeMember;
+
 import io.muster.codec.proto.Records;
 import io.muster.codec.value.TopologyCodec;
 import io.muster.codec.value.ValueCodec;
@@ -14,49 +18,57 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Translates the records of Streams groups. */
-record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, StreamsGroupRecord.Handler<StoreBatch> {
+final class StreamsGroupRecordCodec {
 
-    @Override
-    public StoreBatch on(StreamsGroupRecord.GroupSet set) {
-        return put(Section.GROUP.key(), record().setStreamsGroupSet(encode(set)));
+    private StreamsGroupRecordCodec() {}
+
+    static StoreBatch write(StoreBatch writes, StreamsGroupRecord record) {
+        return switch (record) {
+            case StreamsGroupRecord.CurrentSet set ->
+                put(writes, Section.CURRENT.key(set.memberId()), newRecord().setStreamsCurrentSet(encode(set)));
+            case StreamsGroupRecord.TargetSet set -> writeTarget(writes, set);
+            case StreamsGroupRecord.TaskOffsetsSet set -> writeTaskOffsets(writes, set);
+            case StreamsGroupRecord.GroupSet set ->
+                put(writes, Section.GROUP.key(), newRecord().setStreamsGroupSet(encode(set)));
+            case StreamsGroupRecord.MemberSet set ->
+                put(writes, Section.MEMBER.key(set.memberId()), newRecord().setStreamsMemberSet(encode(set)));
+            case StreamsGroupRecord.TopologySet(var topology) ->
+                put(
+                        writes,
+                        Section.TOPOLOGY.key(topology.epoch()),
+                        newRecord().setStreamsTopologySet(TopologyCodec.encode(topology)));
+            case StreamsGroupRecord.TopologyForgotten(var topologyEpoch) ->
+                writes.delete(Section.TOPOLOGY.key(topologyEpoch))
+                        .delete(Section.TOPOLOGY_DESCRIPTION.key(topologyEpoch));
+            case StreamsGroupRecord.TopologyDescriptionSet set -> writeTopologyDescription(writes, set);
+            case StreamsGroupRecord.TopologyVersionSet(var version) ->
+                put(
+                        writes,
+                        Section.TOPOLOGY_VERSION.key(version.number()),
+                        newRecord().setStreamsTopologyVersionSet(TopologyVersionCodec.encode(version)));
+            case StreamsGroupRecord.TopologyVersionForgotten(var number) ->
+                writes.delete(Section.TOPOLOGY_VERSION.key(number));
+            case StreamsGroupRecord.SourcePatternsSet set -> writeSourcePatterns(writes, set);
+            case StreamsGroupRecord.ShutdownExemptionSet set -> writeShutdownExemption(writes, set);
+            case StreamsGroupRecord.MemberRemoved(var memberId) -> removeMember(writes, memberId);
+            case StreamsGroupRecord.FormerProcessSet set -> writeFormerProcess(writes, set);
+            case StreamsGroupRecord.FormerProcessForgotten(var processId) ->
+                writes.delete(Section.FORMER_PROCESS.key(processId));
+        };
     }
 
-    @Override
-    public StoreBatch on(StreamsGroupRecord.TopologySet set) {
+    private static StoreBatch writeTopologyDescription(
+            StoreBatch writes, StreamsGroupRecord.TopologyDescriptionSet set) {
         return put(
-                Section.TOPOLOGY.key(set.topology().epoch()),
-                record().setStreamsTopologySet(TopologyCodec.encode(set.topology())));
-    }
-
-    @Override
-    public StoreBatch on(StreamsGroupRecord.TopologyForgotten forgotten) {
-        return writes.delete(Section.TOPOLOGY.key(forgotten.topologyEpoch()))
-                .delete(Section.TOPOLOGY_DESCRIPTION.key(forgotten.topologyEpoch()));
-    }
-
-    @Override
-    public StoreBatch on(StreamsGroupRecord.TopologyDescriptionSet set) {
-        return put(
+                writes,
                 Section.TOPOLOGY_DESCRIPTION.key(set.topologyEpoch()),
-                record().setStreamsTopologyDescriptionSet(Records.StreamsTopologyDescriptionSet.newBuilder()
-                        .setTopologyEpoch(set.topologyEpoch())
-                        .setDescription(ValueCodec.encode(set.description()))));
+                newRecord()
+                        .setStreamsTopologyDescriptionSet(Records.StreamsTopologyDescriptionSet.newBuilder()
+                                .setTopologyEpoch(set.topologyEpoch())
+                                .setDescription(ValueCodec.encode(set.description()))));
     }
 
-    @Override
-    public StoreBatch on(StreamsGroupRecord.TopologyVersionSet set) {
-        return put(
-                Section.TOPOLOGY_VERSION.key(set.version().number()),
-                record().setStreamsTopologyVersionSet(TopologyVersionCodec.encode(set.version())));
-    }
-
-    @Override
-    public StoreBatch on(StreamsGroupRecord.TopologyVersionForgotten forgotten) {
-        return writes.delete(Section.TOPOLOGY_VERSION.key(forgotten.number()));
-    }
-
-    @Override
-    public StoreBatch on(StreamsGroupRecord.SourcePatternsSet set) {
+    private static StoreBatch writeSourcePatterns(StoreBatch writes, StreamsGroupRecord.SourcePatternsSet set) {
         if (set.matches().isEmpty()) {
             return writes.delete(Section.PATTERN.key());
         }
@@ -64,51 +76,39 @@ record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, Strea
         set.matches()
                 .forEach((pattern, topics) ->
                         message.addPatternsBuilder().setPattern(pattern).addAllTopics(topics));
-        return put(Section.PATTERN.key(), record().setStreamsSourcePatternsSet(message));
+        return put(writes, Section.PATTERN.key(), newRecord().setStreamsSourcePatternsSet(message));
     }
 
-    @Override
-    public StoreBatch on(StreamsGroupRecord.MemberSet set) {
-        return put(Section.MEMBER.key(set.memberId()), record().setStreamsMemberSet(encode(set)));
-    }
-
-    @Override
-    public StoreBatch on(StreamsGroupRecord.TaskOffsetsSet set) {
+    private static StoreBatch writeTaskOffsets(StoreBatch writes, StreamsGroupRecord.TaskOffsetsSet set) {
         return put(
+                writes,
                 Section.TASK_OFFSETS.key(set.memberId()),
-                record().setStreamsTaskOffsetsSet(Records.StreamsTaskOffsetsSet.newBuilder()
-                        .addAllOffsets(ValueCodec.encodeOffsets(set.offsets()))
-                        .addAllEndOffsets(ValueCodec.encodeOffsets(set.endOffsets()))));
+                newRecord()
+                        .setStreamsTaskOffsetsSet(Records.StreamsTaskOffsetsSet.newBuilder()
+                                .addAllOffsets(ValueCodec.encodeOffsets(set.offsets()))
+                                .addAllEndOffsets(ValueCodec.encodeOffsets(set.endOffsets()))));
     }
 
-    @Override
-    public StoreBatch on(StreamsGroupRecord.ShutdownExemptionSet set) {
+    private static StoreBatch writeShutdownExemption(StoreBatch writes, StreamsGroupRecord.ShutdownExemptionSet set) {
         byte[] key = Section.SHUTDOWN_EXEMPTION.key(set.memberId());
         return set.exempt()
-                ? put(key, record().setStreamsShutdownExemptionSet(Records.StreamsShutdownExemptionSet.newBuilder()))
+                ? put(
+                        writes,
+                        key,
+                        newRecord().setStreamsShutdownExemptionSet(Records.StreamsShutdownExemptionSet.newBuilder()))
                 : writes.delete(key);
     }
 
-    @Override
-    public StoreBatch on(StreamsGroupRecord.MemberRemoved removed) {
-        return GroupRecordCodec.removeMember(writes, removed.memberId());
-    }
-
-    @Override
-    public StoreBatch on(StreamsGroupRecord.TargetSet set) {
+    private static StoreBatch writeTarget(StoreBatch writes, StreamsGroupRecord.TargetSet set) {
         return put(
+                writes,
                 Section.TARGET.key(set.memberId()),
-                record().setStreamsTargetSet(
+                newRecord()
+                        .setStreamsTargetSet(
                                 Records.StreamsTargetSet.newBuilder().setTasks(ValueCodec.encode(set.tasks()))));
     }
 
-    @Override
-    public StoreBatch on(StreamsGroupRecord.CurrentSet set) {
-        return put(Section.CURRENT.key(set.memberId()), record().setStreamsCurrentSet(encode(set)));
-    }
-
-    @Override
-    public StoreBatch on(StreamsGroupRecord.FormerProcessSet set) {
+    private static StoreBatch writeFormerProcess(StoreBatch writes, StreamsGroupRecord.FormerProcessSet set) {
         Records.StreamsFormerProcessSet.Builder message =
                 Records.StreamsFormerProcessSet.newBuilder().setReturned(set.returned());
         set.members()
@@ -116,12 +116,8 @@ record StreamsGroupRecordCodec(StoreBatch writes) implements RecordWriter, Strea
                         .setTasks(ValueCodec.encode(member.tasks()))
                         .setLeftAtEpoch(member.leftAtEpoch())
                         .setTopologyVersion(member.topologyVersion())));
-        return put(Section.FORMER_PROCESS.key(set.processId()), record().setStreamsFormerProcessSet(message));
-    }
-
-    @Override
-    public StoreBatch on(StreamsGroupRecord.FormerProcessForgotten forgotten) {
-        return writes.delete(Section.FORMER_PROCESS.key(forgotten.processId()));
+        return put(
+                writes, Section.FORMER_PROCESS.key(set.processId()), newRecord().setStreamsFormerProcessSet(message));
     }
 
     private static Records.StreamsGroupSet encode(StreamsGroupRecord.GroupSet set) {

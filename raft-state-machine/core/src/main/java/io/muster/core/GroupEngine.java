@@ -91,22 +91,12 @@ public final class GroupEngine {
 
     /** The group after this record. */
     public Group evolve(Group group, GroupRecord record) {
-        Group next = record.accept(new GroupRecord.Handler<Group>() {
-            @Override
-            public Group on(CommonRecord common) {
-                return common.accept(new CommonEvolver(group));
-            }
-
-            @Override
-            public Group on(ConsumerGroupRecord consumer) {
-                return group.withTyped(types.consumer().evolve(group.typed(), consumer));
-            }
-
-            @Override
-            public Group on(StreamsGroupRecord streams) {
-                return group.withTyped(types.streams().evolve(group.typed(), streams));
-            }
-        });
+        Group next = switch (record) {
+            case ConsumerGroupRecord consumer ->
+                group.withTyped(types.consumer().evolve(group.typed(), consumer));
+            case StreamsGroupRecord streams -> group.withTyped(types.streams().evolve(group.typed(), streams));
+            case CommonRecord common -> CommonEvolver.evolve(group, common);
+        };
         return record instanceof GroupRecord.OfRemoval removal
                 ? next.withCommitConnections(next.commitConnections().without(removal.memberId()))
                         .withSessionRemainders(next.sessionRemainders().without(removal.memberId()))

@@ -3,59 +3,28 @@ package io.muster.core.consumer;
 import io.muster.core.message.ConsumerGroupRecord;
 
 /** Applies the facts about consumer groups. */
-record ConsumerGroupEvolver(ConsumerGroup group) implements ConsumerGroupRecord.Handler<ConsumerGroup> {
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.GroupSet set) {
-        return group.withStatus(set);
-    }
+final class ConsumerGroupEvolver {
+    private ConsumerGroupEvolver() {}
 
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.MemberSet set) {
-        return group.withMembers(group.members().with(set));
-    }
-
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.MemberRemoved removed) {
-        return group.withMembers(group.members().without(removed.memberId()));
-    }
-
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.PatternResolved resolved) {
-        return group.withMembers(group.members().withPattern(resolved.pattern(), resolved.topics()));
-    }
-
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.PatternForgotten forgotten) {
-        return group.withMembers(group.members().withoutPattern(forgotten.pattern()));
-    }
-
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.MigrationSet set) {
-        return group.withMigration(set.migration());
-    }
-
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.SubscriptionsSet set) {
-        return group.withSubscriptions(set);
-    }
-
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.PartitionCountsSet set) {
-        return group.withPartitionCounts(set.counts());
-    }
-
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.TargetSet set) {
-        return group.withMembers(group.members().withTarget(set.memberId(), set.partitions()));
-    }
-
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.CurrentSet set) {
-        return group.withMembers(group.members().with(set));
-    }
-
-    @Override
-    public ConsumerGroup on(ConsumerGroupRecord.ReconciledSet set) {
-        return UnstoredSteps.apply(group, set);
+    static ConsumerGroup evolve(ConsumerGroup group, ConsumerGroupRecord record) {
+        return switch (record) {
+            case ConsumerGroupRecord.CurrentSet set ->
+                group.withMembers(group.members().with(set));
+            case ConsumerGroupRecord.TargetSet(var memberId, var partitions) ->
+                group.withMembers(group.members().withTarget(memberId, partitions));
+            case ConsumerGroupRecord.GroupSet set -> group.withStatus(set);
+            case ConsumerGroupRecord.MemberSet set ->
+                group.withMembers(group.members().with(set));
+            case ConsumerGroupRecord.MemberRemoved(var memberId) ->
+                group.withMembers(group.members().without(memberId));
+            case ConsumerGroupRecord.PatternResolved(var pattern, var topics) ->
+                group.withMembers(group.members().withPattern(pattern, topics));
+            case ConsumerGroupRecord.PatternForgotten(var pattern) ->
+                group.withMembers(group.members().withoutPattern(pattern));
+            case ConsumerGroupRecord.MigrationSet(var migration) -> group.withMigration(migration);
+            case ConsumerGroupRecord.SubscriptionsSet set -> group.withSubscriptions(set);
+            case ConsumerGroupRecord.PartitionCountsSet(var counts) -> group.withPartitionCounts(counts);
+            case ConsumerGroupRecord.ReconciledSet set -> UnstoredSteps.apply(group, set);
+        };
     }
 }

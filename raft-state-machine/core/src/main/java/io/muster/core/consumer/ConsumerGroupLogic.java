@@ -226,7 +226,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     @Override
     public TypedGroup evolve(TypedGroup group, ConsumerGroupRecord record) {
         ConsumerGroup before = group instanceof ConsumerGroup consumers ? consumers : ConsumerGroup.NEW;
-        return record.accept(new ConsumerGroupEvolver(before));
+        return ConsumerGroupEvolver.evolve(before, record);
     }
 
     @Override

@@ -19,247 +19,82 @@ import java.util.TreeMap;
 
 /** Facts that groups of every type share. */
 public sealed interface CommonRecord extends GroupRecord {
-    /** One method per kind, so that an unhandled kind is a compile error. */
-    interface Handler<T> {
-        T on(GroupDeleted record);
-
-        T on(ClaimSet record);
-
-        T on(HistoryAppended record);
-
-        T on(HistoryForgotten record);
-
-        T on(ConfigsSet record);
-
-        T on(TenantSet record);
-
-        T on(TopicBasisSet record);
-
-        T on(CommitConnectionSet record);
-
-        T on(SessionRemainderSet record);
-
-        T on(FreezeSet record);
-
-        T on(FreezeEnded record);
-
-        T on(VacancySet record);
-
-        T on(VacancyClosed record);
-
-        T on(NewcomerSet record);
-
-        T on(ConstraintSet record);
-
-        T on(ConstraintEnded record);
-
-        T on(ParkedSet record);
-
-        T on(SeekSet record);
-
-        T on(LoadPlanSet record);
-
-        T on(PoolsSet record);
-
-        T on(PoolPartitionsSet record);
-
-        T on(RepairsSet record);
-    }
-
-    /** Calls the handler's method for this record. */
-    <T> T accept(Handler<T> handler);
-
-    @Override
-    default <T> T accept(GroupRecord.Handler<T> handler) {
-        return handler.on(this);
-    }
-
     /** Deletes all records of the group except its history, its configs and the rules of its pools. */
-    record GroupDeleted() implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record GroupDeleted() implements CommonRecord {}
 
     /** Replaces the group's claim. */
-    record ClaimSet(Claim claim) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record ClaimSet(Claim claim) implements CommonRecord {}
 
     /** Appends a history entry, or replaces the last one to add its ending. Only the last {@link HistoryEntry#LIMIT} entries are kept. */
-    record HistoryAppended(HistoryEntry entry) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record HistoryAppended(HistoryEntry entry) implements CommonRecord {}
 
     /** Deletes the history of a deleted group, leaving only its configs and pools. */
-    record HistoryForgotten() implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record HistoryForgotten() implements CommonRecord {}
 
     /** Replaces the group's config overrides, which outlive the group. */
     record ConfigsSet(SortedMap<String, String> configs) implements CommonRecord {
         public ConfigsSet {
             configs = Collections.unmodifiableSortedMap(new TreeMap<>(configs));
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** Names the principal or address that the group is counted for, where its other records do not show it. */
-    record TenantSet(String tenant) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record TenantSet(String tenant) implements CommonRecord {}
 
     /** The topics, by name, from which the target of the current group epoch is computed. */
     record TopicBasisSet(SortedMap<String, TopicInfo> topics) implements CommonRecord {
         public TopicBasisSet {
             topics = Collections.unmodifiableSortedMap(new TreeMap<>(topics));
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** A member uses these connections now, for commits and for its other requests; forgotten with the member. */
     record CommitConnectionSet(String memberId, RecordedConnections connections)
-            implements CommonRecord, GroupRecord.OfMember {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+            implements CommonRecord, GroupRecord.OfMember {}
 
     /**
      * What is left of a silent member's session, for the next leader (ADR 9). Forgotten with the member.
      *
      * @param leftMillis 0 once the member has sent a heartbeat again, which restores its full session
      */
-    record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord, GroupRecord.OfMember {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record SessionRemainderSet(String memberId, int leftMillis) implements CommonRecord, GroupRecord.OfMember {}
 
     /** Adds a constraint on the target assignment, or replaces the one with its id. */
-    record ConstraintSet(Constraint constraint) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record ConstraintSet(Constraint constraint) implements CommonRecord {}
 
     /** The constraint with this id no longer applies. */
-    record ConstraintEnded(long id) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record ConstraintEnded(long id) implements CommonRecord {}
 
     /** Replaces the partitions or tasks that pauses keep out of a member's target. */
-    record ParkedSet(String memberId, Partitions<String> parked) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record ParkedSet(String memberId, Partitions<String> parked) implements CommonRecord {}
 
     /** Replaces the group's latest seek. */
-    record SeekSet(Seek seek) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record SeekSet(Seek seek) implements CommonRecord {}
 
     /** Replaces what the target of a group that is assigned by load is computed from. */
-    record LoadPlanSet(LoadPlan plan) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record LoadPlanSet(LoadPlan plan) implements CommonRecord {}
 
     /** Replaces the rules of the group's pools, which outlive the group. */
-    record PoolsSet(List<Pool> rules) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record PoolsSet(List<Pool> rules) implements CommonRecord {}
 
     /** Replaces what the group remembers of one pool. */
-    record PoolPartitionsSet(String name, PoolPartitions partitions) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record PoolPartitionsSet(String name, PoolPartitions partitions) implements CommonRecord {}
 
     /** Replaces what the group remembers of its repairs. */
-    record RepairsSet(Repairs repairs) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record RepairsSet(Repairs repairs) implements CommonRecord {}
 
     /** Freezes the group, or replaces the terms of its freeze. */
-    record FreezeSet(FreezeState.Terms terms) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record FreezeSet(FreezeState.Terms terms) implements CommonRecord {}
 
     /** Thaws the group, and forgets its vacancies and newcomers. */
-    record FreezeEnded() implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record FreezeEnded() implements CommonRecord {}
 
     /** Keeps the target assignment of a member that has left a frozen group. */
-    record VacancySet(FreezeState.Vacancy vacancy) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record VacancySet(FreezeState.Vacancy vacancy) implements CommonRecord {}
 
     /** What this member left behind is assigned again. */
-    record VacancyClosed(String memberId) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record VacancyClosed(String memberId) implements CommonRecord {}
 
     /** A member of a frozen group begins, or ceases, to wait for a vacancy. */
-    record NewcomerSet(String lastingId, boolean waits) implements CommonRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record NewcomerSet(String lastingId, boolean waits) implements CommonRecord {}
 }

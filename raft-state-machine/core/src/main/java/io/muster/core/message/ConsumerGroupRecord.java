@@ -16,46 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Facts about a consumer group. */
 public sealed interface ConsumerGroupRecord extends GroupRecord {
-    /** One method per kind, so that an unhandled kind is a compile error. */
-    interface Handler<T> {
-        T on(GroupSet record);
-
-        T on(MemberSet record);
-
-        T on(MemberRemoved record);
-
-        T on(PatternResolved record);
-
-        T on(PatternForgotten record);
-
-        T on(TargetSet record);
-
-        T on(CurrentSet record);
-
-        T on(ReconciledSet record);
-
-        T on(MigrationSet record);
-
-        T on(SubscriptionsSet record);
-
-        T on(PartitionCountsSet record);
-    }
-
-    /** Calls the handler's method for this record. */
-    <T> T accept(Handler<T> handler);
-
-    @Override
-    default <T> T accept(GroupRecord.Handler<T> handler) {
-        return handler.on(this);
-    }
-
     /** The group exists and has this epoch and target assignment epoch. */
-    record GroupSet(int groupEpoch, int assignmentEpoch, long assignedAtMillis) implements ConsumerGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record GroupSet(int groupEpoch, int assignmentEpoch, long assignedAtMillis) implements ConsumerGroupRecord {}
 
     /**
      * What the group has subscribed to since its {@code consumer.start.offset} has been {@code earliest} or {@code latest}. It outlasts the members.
@@ -75,20 +37,10 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         public boolean isNone() {
             return sinceMillis < 0;
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** The counts outlast the members. */
-    record PartitionCountsSet(CountedTopics counts) implements ConsumerGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record PartitionCountsSet(CountedTopics counts) implements ConsumerGroupRecord {}
 
     /** The metadata that a member reported. */
     record MemberSet(
@@ -115,69 +67,34 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
         public MemberSet withDetails(Details next) {
             return new MemberSet(next, subscribedTopicNames, subscribedTopicRegex, serverAssignor, classic);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** Replaces the state of the group's migration from or to the classic protocol. */
-    record MigrationSet(Migration migration) implements ConsumerGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record MigrationSet(Migration migration) implements ConsumerGroupRecord {}
 
     /** The member is gone, with its target and current assignment. */
-    record MemberRemoved(String memberId) implements ConsumerGroupRecord, GroupRecord.OfRemoval {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record MemberRemoved(String memberId) implements ConsumerGroupRecord, GroupRecord.OfRemoval {}
 
     /** The topics that match a pattern and that the resolving member is allowed to describe. */
     record PatternResolved(String pattern, SortedSet<String> topics) implements ConsumerGroupRecord {
         public PatternResolved {
             topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** Nobody subscribes by the pattern any more. */
-    record PatternForgotten(String pattern) implements ConsumerGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record PatternForgotten(String pattern) implements ConsumerGroupRecord {}
 
     /**
      * Every member has reached this epoch, even if its own record has an earlier one (ADR 26).
      *
      * @param previousEpoch that of the record which this one replaces; 0 if there was none
      */
-    record ReconciledSet(int epoch, int previousEpoch) implements ConsumerGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record ReconciledSet(int epoch, int previousEpoch) implements ConsumerGroupRecord {}
 
     /** The member's target assignment. */
     record TargetSet(String memberId, Partitions<UUID> partitions)
-            implements ConsumerGroupRecord, GroupRecord.OfMember {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+            implements ConsumerGroupRecord, GroupRecord.OfMember {}
 
     /**
      * The member's epoch and current assignment.
@@ -225,11 +142,6 @@ public sealed interface ConsumerGroupRecord extends GroupRecord {
                     assigned,
                     Partitions.none(),
                     heldSince);
-        }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
         }
     }
 }

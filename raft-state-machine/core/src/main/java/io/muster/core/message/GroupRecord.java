@@ -2,15 +2,6 @@ package io.muster.core.message;
 
 /** A fact about one group: the only thing that changes it, kept in the log and, under its key, in the store. */
 public sealed interface GroupRecord permits CommonRecord, ConsumerGroupRecord, StreamsGroupRecord {
-    /** One method per record family. */
-    interface Handler<T> {
-        T on(CommonRecord record);
-
-        T on(ConsumerGroupRecord record);
-
-        T on(StreamsGroupRecord record);
-    }
-
     /** A record about one member, in any group type. */
     interface OfMember {
         String memberId();
@@ -18,7 +9,4 @@ public sealed interface GroupRecord permits CommonRecord, ConsumerGroupRecord, S
 
     /** A record that removes a member, in any group type. */
     interface OfRemoval extends OfMember {}
-
-    /** Calls the handler's method for this record's family. */
-    <T> T accept(Handler<T> handler);
 }

@@ -18,47 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Facts about a Streams group. */
 public sealed interface StreamsGroupRecord extends GroupRecord {
-    /** One method per kind, so that an unhandled kind is a compile error. */
-    interface Handler<T> {
-        T on(GroupSet record);
-
-        T on(TopologySet record);
-
-        T on(TopologyForgotten record);
-
-        T on(TopologyDescriptionSet record);
-
-        T on(TopologyVersionSet record);
-
-        T on(TopologyVersionForgotten record);
-
-        T on(SourcePatternsSet record);
-
-        T on(MemberSet record);
-
-        T on(TaskOffsetsSet record);
-
-        T on(ShutdownExemptionSet record);
-
-        T on(MemberRemoved record);
-
-        T on(TargetSet record);
-
-        T on(CurrentSet record);
-
-        T on(FormerProcessSet record);
-
-        T on(FormerProcessForgotten record);
-    }
-
-    /** Calls the handler's method for this record. */
-    <T> T accept(Handler<T> handler);
-
-    @Override
-    default <T> T accept(GroupRecord.Handler<T> handler) {
-        return handler.on(this);
-    }
-
     /**
      * The group's epochs and other group-wide state.
      *
@@ -135,52 +94,22 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
                     assignmentConfigs,
                     shutdownMemberId);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** A topology as its members sent it. The group's is that of the current version, or else the one with the highest epoch. */
-    record TopologySet(Topology topology) implements StreamsGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record TopologySet(Topology topology) implements StreamsGroupRecord {}
 
     /** Deletes an unused topology and its description. */
-    record TopologyForgotten(int topologyEpoch) implements StreamsGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record TopologyForgotten(int topologyEpoch) implements StreamsGroupRecord {}
 
     /** The textual description that a member pushed for the topology of this epoch. */
-    record TopologyDescriptionSet(int topologyEpoch, Bytes description) implements StreamsGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record TopologyDescriptionSet(int topologyEpoch, Bytes description) implements StreamsGroupRecord {}
 
     /** A version or a proposal. It outlasts the members, also while the group is empty. */
-    record TopologyVersionSet(TopologyVersion version) implements StreamsGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record TopologyVersionSet(TopologyVersion version) implements StreamsGroupRecord {}
 
     /** Deletes a {@link TopologyVersionSet}. */
-    record TopologyVersionForgotten(int number) implements StreamsGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record TopologyVersionForgotten(int number) implements StreamsGroupRecord {}
 
     /**
      * The matches of all source patterns. They are one record, because each record has the topologies indexed anew.
@@ -192,11 +121,6 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
             TreeMap<String, SortedSet<String>> copy = new TreeMap<>(matches);
             copy.replaceAll((pattern, topics) -> Collections.unmodifiableSortedSet(new TreeSet<>(topics)));
             matches = Collections.unmodifiableSortedMap(copy);
-        }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
         }
     }
 
@@ -216,11 +140,6 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         public MemberSet withDetails(Details next) {
             return new MemberSet(next, topologyEpoch, processId, userEndpoint, clientTags);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** The last task offsets that a member reported. */
@@ -235,28 +154,13 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         public static TaskOffsetsSet none(String memberId) {
             return new TaskOffsetsSet(memberId, List.of(), List.of());
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** Whether the member joined after the group's shutdown request, which is therefore not for it. It is cleared before a {@link MemberRemoved}, which leaves it. */
-    record ShutdownExemptionSet(String memberId, boolean exempt) implements StreamsGroupRecord, GroupRecord.OfMember {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record ShutdownExemptionSet(String memberId, boolean exempt) implements StreamsGroupRecord, GroupRecord.OfMember {}
 
     /** The member is gone, with all that was recorded under its id. */
-    record MemberRemoved(String memberId) implements StreamsGroupRecord, GroupRecord.OfRemoval {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record MemberRemoved(String memberId) implements StreamsGroupRecord, GroupRecord.OfRemoval {}
 
     /**
      * The tasks that the members of a process held when they left. It outlasts the members, also while the group is empty.
@@ -269,28 +173,13 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
         public FormerProcessSet {
             members = List.copyOf(members);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** Deletes a {@link FormerProcessSet}. */
-    record FormerProcessForgotten(String processId) implements StreamsGroupRecord {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record FormerProcessForgotten(String processId) implements StreamsGroupRecord {}
 
     /** The member's target assignment. */
-    record TargetSet(String memberId, TaskAssignment tasks) implements StreamsGroupRecord, GroupRecord.OfMember {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record TargetSet(String memberId, TaskAssignment tasks) implements StreamsGroupRecord, GroupRecord.OfMember {}
 
     /**
      * The member's epoch and current assignment.
@@ -358,11 +247,6 @@ public sealed interface StreamsGroupRecord extends GroupRecord {
             heldSince.forEach((epoch, held) -> since.put(epoch, held.intersect(tasks)));
             since.values().removeIf(Partitions::isEmpty);
             return since;
-        }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
         }
     }
 }

@@ -7,126 +7,76 @@ import io.muster.core.value.steering.PoolPartitions;
 import io.muster.core.value.steering.Pools;
 
 /** Applies the facts that all group types share. */
-public record CommonEvolver(Group group) implements CommonRecord.Handler<Group> {
-    @Override
-    public Group on(CommonRecord.GroupDeleted deleted) {
+public final class CommonEvolver {
+    private CommonEvolver() {}
+
+    public static Group evolve(Group group, CommonRecord record) {
+        return switch (record) {
+            case CommonRecord.HistoryAppended(var entry) ->
+                group.withHistory(group.history().with(entry));
+            case CommonRecord.CommitConnectionSet(var memberId, var connections) ->
+                group.withCommitConnections(group.commitConnections().with(memberId, connections));
+            case CommonRecord.ClaimSet(var claim) -> group.withClaim(claim);
+            case CommonRecord.GroupDeleted _ -> deleted(group);
+            case CommonRecord.HistoryForgotten _ -> group.withHistory(HistoryTail.EMPTY);
+            case CommonRecord.ConfigsSet(var configs) -> group.withConfigs(configs);
+            case CommonRecord.TenantSet(var tenant) -> group.withTenant(tenant);
+            case CommonRecord.TopicBasisSet(var topics) -> group.withTopicBasis(topics);
+            case CommonRecord.SessionRemainderSet set -> withSessionRemainder(group, set);
+            case CommonRecord.ConstraintSet(var constraint) ->
+                group.withConstraints(group.constraints().with(constraint));
+            case CommonRecord.ConstraintEnded(var id) ->
+                group.withConstraints(group.constraints().without(id));
+            case CommonRecord.ParkedSet(var memberId, var parked) ->
+                group.withConstraints(group.constraints().withParked(memberId, parked));
+            case CommonRecord.SeekSet(var seek) -> group.withSeek(seek);
+            case CommonRecord.LoadPlanSet(var plan) -> group.withLoadPlan(plan);
+            case CommonRecord.RepairsSet(var repairs) -> group.withRepairs(repairs);
+            case CommonRecord.FreezeSet(var terms) ->
+                group.withFreeze(group.freeze().withTerms(terms));
+            case CommonRecord.FreezeEnded _ -> group.withFreeze(FreezeState.THAWED);
+            case CommonRecord.VacancySet set -> withVacancy(group, set);
+            case CommonRecord.VacancyClosed closed -> withoutVacancy(group, closed);
+            case CommonRecord.NewcomerSet set -> withNewcomer(group, set);
+            case CommonRecord.PoolsSet(var rules) ->
+                group.withPools(new Pools(rules, group.pools().partitions()));
+            case CommonRecord.PoolPartitionsSet set -> withPoolPartitions(group, set);
+        };
+    }
+
+    private static Group deleted(Group group) {
         return Group.absent(group.id())
                 .withHistory(group.history())
                 .withConfigs(group.configs())
                 .withPools(new Pools(group.pools().rules(), PersistentMap.empty()));
     }
 
-    @Override
-    public Group on(CommonRecord.ClaimSet set) {
-        return group.withClaim(set.claim());
-    }
-
-    @Override
-    public Group on(CommonRecord.HistoryAppended appended) {
-        return group.withHistory(group.history().with(appended.entry()));
-    }
-
-    @Override
-    public Group on(CommonRecord.HistoryForgotten forgotten) {
-        return group.withHistory(HistoryTail.EMPTY);
-    }
-
-    @Override
-    public Group on(CommonRecord.ConfigsSet set) {
-        return group.withConfigs(set.configs());
-    }
-
-    @Override
-    public Group on(CommonRecord.TenantSet set) {
-        return group.withTenant(set.tenant());
-    }
-
-    @Override
-    public Group on(CommonRecord.TopicBasisSet set) {
-        return group.withTopicBasis(set.topics());
-    }
-
-    @Override
-    public Group on(CommonRecord.CommitConnectionSet set) {
-        return group.withCommitConnections(group.commitConnections().with(set.memberId(), set.connections()));
-    }
-
-    @Override
-    public Group on(CommonRecord.SessionRemainderSet set) {
+    private static Group withSessionRemainder(Group group, CommonRecord.SessionRemainderSet set) {
         return group.withSessionRemainders(
                 set.leftMillis() == 0
                         ? group.sessionRemainders().without(set.memberId())
                         : group.sessionRemainders().with(set.memberId(), set.leftMillis()));
     }
 
-    @Override
-    public Group on(CommonRecord.ConstraintSet set) {
-        return group.withConstraints(group.constraints().with(set.constraint()));
-    }
-
-    @Override
-    public Group on(CommonRecord.ConstraintEnded ended) {
-        return group.withConstraints(group.constraints().without(ended.id()));
-    }
-
-    @Override
-    public Group on(CommonRecord.ParkedSet set) {
-        return group.withConstraints(group.constraints().withParked(set.memberId(), set.parked()));
-    }
-
-    @Override
-    public Group on(CommonRecord.SeekSet set) {
-        return group.withSeek(set.seek());
-    }
-
-    @Override
-    public Group on(CommonRecord.LoadPlanSet set) {
-        return group.withLoadPlan(set.plan());
-    }
-
-    @Override
-    public Group on(CommonRecord.RepairsSet set) {
-        return group.withRepairs(set.repairs());
-    }
-
-    @Override
-    public Group on(CommonRecord.FreezeSet set) {
-        return group.withFreeze(group.freeze().withTerms(set.terms()));
-    }
-
-    @Override
-    public Group on(CommonRecord.FreezeEnded ended) {
-        return group.withFreeze(FreezeState.THAWED);
-    }
-
-    @Override
-    public Group on(CommonRecord.VacancySet set) {
+    private static Group withVacancy(Group group, CommonRecord.VacancySet set) {
         FreezeState freeze = group.freeze();
         return group.withFreeze(freeze.withVacancies(
                 freeze.vacancies().with(set.vacancy().origin().memberId(), set.vacancy())));
     }
 
-    @Override
-    public Group on(CommonRecord.VacancyClosed closed) {
+    private static Group withoutVacancy(Group group, CommonRecord.VacancyClosed closed) {
         FreezeState freeze = group.freeze();
         return group.withFreeze(freeze.withVacancies(freeze.vacancies().without(closed.memberId())));
     }
 
-    @Override
-    public Group on(CommonRecord.NewcomerSet set) {
+    private static Group withNewcomer(Group group, CommonRecord.NewcomerSet set) {
         PersistentMap<String, Boolean> newcomers = group.freeze().newcomers();
         return group.withFreeze(group.freeze()
                 .withNewcomers(
                         set.waits() ? newcomers.with(set.lastingId(), true) : newcomers.without(set.lastingId())));
     }
 
-    @Override
-    public Group on(CommonRecord.PoolsSet set) {
-        return group.withPools(new Pools(set.rules(), group.pools().partitions()));
-    }
-
-    @Override
-    public Group on(CommonRecord.PoolPartitionsSet set) {
+    private static Group withPoolPartitions(Group group, CommonRecord.PoolPartitionsSet set) {
         PersistentMap<String, PoolPartitions> all = group.pools().partitions();
         return group.withPools(new Pools(
                 group.pools().rules(),

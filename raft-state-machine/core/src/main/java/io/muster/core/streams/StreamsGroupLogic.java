@@ -208,7 +208,7 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
     @Override
     public TypedGroup evolve(TypedGroup group, StreamsGroupRecord record) {
         StreamsGroup before = group instanceof StreamsGroup streams ? streams : StreamsGroup.NEW;
-        return record.accept(new StreamsGroupEvolver(before));
+        return StreamsGroupEvolver.evolve(before, record);
     }
 
     @Override
