@@ -40,19 +40,13 @@ record DecisionOutcomes(
     /** @param position of the decision in the entry with this token */
     void conclude(Proposed proposed, ProposalOutcome outcome, Token entry, int position) {
         GroupMailbox mailbox = proposed.mailbox();
-        if (outcome instanceof ProposalOutcome.Unknown) {
-            counters.add(Count.UNKNOWN_OUTCOMES, 1);
-            groups.unload(mailbox);
-            proposed.replies().refuse();
-            return;
-        }
-        boolean stale = endProposal(mailbox);
-        if (outcome instanceof ProposalOutcome.Applied applied) {
-            onVerdict(proposed, entry, applied.verdicts().get(position));
-        } else if (outcome instanceof TooLarge tooLarge) {
-            tooLarge(proposed, tooLarge);
-        } else if (outcome instanceof ProposalOutcome.Unwritable unwritable) {
-            undecided(mailbox, mailbox.takeBack(proposed.replies().commands()), unwritable.cause());
+        boolean stale = !(outcome instanceof ProposalOutcome.Unknown) && endProposal(mailbox);
+        switch (outcome) {
+            case ProposalOutcome.Applied(var verdicts) -> onVerdict(proposed, entry, verdicts.get(position));
+            case ProposalOutcome.Unknown _ -> onUnknown(proposed);
+            case TooLarge tooLarge -> tooLarge(proposed, tooLarge);
+            case ProposalOutcome.Unwritable(var cause) ->
+                undecided(mailbox, mailbox.takeBack(proposed.replies().commands()), cause);
         }
         if (stale) {
             groups.unload(mailbox);
@@ -78,6 +72,12 @@ record DecisionOutcomes(
             groups.unload(mailbox);
             mailbox.putBack(replies.open());
         }
+    }
+
+    private void onUnknown(Proposed proposed) {
+        counters.add(Count.UNKNOWN_OUTCOMES, 1);
+        groups.unload(proposed.mailbox());
+        proposed.replies().refuse();
     }
 
     /** Sends a decision's replies and starts its effects. Any thread. */
@@ -167,23 +167,29 @@ record DecisionOutcomes(
         }
     }
 
-    /** Nobody repeats an internal command. Those not named here need no repetition: a heartbeat, a timer or a sweep follows them. */
+    /** Nobody repeats an internal command. */
     private void recover(GroupMailbox mailbox, InternalCommand failed) {
         String groupId = mailbox.groupId();
         long delayMillis = failing.retryDelayMillis(groupId);
-        if (failed instanceof InternalCommand.TimerFired fired) {
-            timers.apply(groupId, List.of(new TimerChange.ArmUnlessArmed(fired.timer(), delayMillis, fired.epoch())));
-        } else if (failed instanceof TargetComputed computed
-                && computed.target().isPresent()) {
-            mailboxes.deliver(new TargetComputed(groupId, Optional.empty()));
-        } else if (failed instanceof BrokersAnswered reported && !(reported.outcome() instanceof Unavailable)) {
-            if (reported.outcome().isFinal()) {
-                mailboxes.deliver(new BrokersAnswered(groupId, reported.operation(), new Unavailable(FAILED)));
+        switch (failed) {
+            case InternalCommand.TimerFired fired ->
+                timers.apply(
+                        groupId, List.of(new TimerChange.ArmUnlessArmed(fired.timer(), delayMillis, fired.epoch())));
+            case TargetComputed computed
+            when computed.target().isPresent() -> mailboxes.deliver(new TargetComputed(groupId, Optional.empty()));
+            case BrokersAnswered report
+            when !(report.outcome() instanceof Unavailable) -> {
+                if (report.outcome().isFinal()) {
+                    mailboxes.deliver(new BrokersAnswered(groupId, report.operation(), new Unavailable(FAILED)));
+                }
             }
-        } else if (failed instanceof InternalCommand.Loaded
-                || failed instanceof TargetComputed
-                || failed instanceof BrokersAnswered) {
-            giveUp(mailbox, delayMillis); // the leader memory would wait for ever
+            // The leader memory would wait for ever.
+            case InternalCommand.Loaded _, TargetComputed _, BrokersAnswered _ -> giveUp(mailbox, delayMillis);
+            // A heartbeat, a timer or a sweep follows these.
+            case InternalCommand.MemberSilent _,
+                    InternalCommand.MemberCommitted _,
+                    InternalCommand.TopicsChanged _,
+                    InternalCommand.HistoryExpired _ -> {}
         }
     }
 

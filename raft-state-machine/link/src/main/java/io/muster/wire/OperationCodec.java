@@ -19,105 +19,77 @@ public final class OperationCodec {
     private OperationCodec() {}
 
     public static Wire.ClaimOperation encode(BrokerOperation operation) {
-        return operation
-                .accept(new OperationEncoder(Wire.ClaimOperation.newBuilder()))
+        Wire.ClaimOperation.Builder message = Wire.ClaimOperation.newBuilder();
+        switch (operation) {
+            case BrokerOperation.Heartbeat(var identity) ->
+                message.setHeartbeat(
+                        Wire.ClaimOperation.Heartbeat.newBuilder().setIdentity(ValueCodec.encode(identity)));
+            case BrokerOperation.Join join -> message.setJoin(encode(join));
+            case BrokerOperation.Prioritize _ -> message.setHurry(NOTHING);
+            case BrokerOperation.Fence fence -> message.setFence(encode(fence));
+            case BrokerOperation.Leave(var identity, var successors) ->
+                message.setLeave(Wire.ClaimOperation.Leave.newBuilder()
+                        .setIdentity(ValueCodec.encode(identity))
+                        .setSuccessors(ValueCodec.encode(successors)));
+            case BrokerOperation.CheckExistence(var askedAtMillis, var findsUsers) ->
+                message.setLook(Wire.ClaimOperation.Look.newBuilder()
+                        .setAskedAtMillis(askedAtMillis)
+                        .setFindsUsers(findsUsers));
+            case BrokerOperation.AskGateways ask -> message.setAskGateways(encode(ask));
+            case BrokerOperation.ReadMembers read -> message.setReadMembers(encode(read));
+            case BrokerOperation.TakeOver takeOver -> message.setTakeOver(encode(takeOver));
+            case BrokerOperation.ReadOffsets read -> message.setReadOffsets(SeekWireCodec.encode(read));
+            case BrokerOperation.SetOffsets set -> message.setSetOffsets(SeekWireCodec.encode(set));
+            case BrokerOperation.FenceProducer(var producer) -> message.setFenceProducer(encode(producer));
+        }
+        return message.build();
+    }
+
+    private static Wire.ClaimOperation.Join encode(BrokerOperation.Join join) {
+        return Wire.ClaimOperation.Join.newBuilder()
+                .setSessionTimeoutMillis(join.sessionTimeoutMillis())
+                .setDeferrable(join.deferrable())
+                .putAllPartitionCounts(join.partitionCounts())
+                .addAllTopics(join.subscription().topics())
+                .setAllTopics(join.subscription().all())
+                .setPastGeneration(join.pastGeneration())
                 .build();
     }
 
-    private record OperationEncoder(Wire.ClaimOperation.Builder message)
-            implements BrokerOperation.Handler<Wire.ClaimOperation.Builder> {
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.Join join) {
-            return message.setJoin(Wire.ClaimOperation.Join.newBuilder()
-                    .setSessionTimeoutMillis(join.sessionTimeoutMillis())
-                    .setDeferrable(join.deferrable())
-                    .putAllPartitionCounts(join.partitionCounts())
-                    .addAllTopics(join.subscription().topics())
-                    .setAllTopics(join.subscription().all())
-                    .setPastGeneration(join.pastGeneration()));
-        }
+    private static Wire.ClaimOperation.Fence encode(BrokerOperation.Fence fence) {
+        return Wire.ClaimOperation.Fence.newBuilder()
+                .setReplaced(ValueCodec.encode(fence.replaced()))
+                .setSessionTimeoutMillis(fence.sessionTimeoutMillis())
+                .putAllPartitionCounts(fence.partitionCounts())
+                .addAllTopics(fence.subscription().topics())
+                .setAllTopics(fence.subscription().all())
+                .setDropsOthers(fence.dropsOthers())
+                .build();
+    }
 
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.Prioritize prioritize) {
-            return message.setHurry(NOTHING);
-        }
+    private static Wire.ClaimOperation.ReadMembers encode(BrokerOperation.ReadMembers read) {
+        return Wire.ClaimOperation.ReadMembers.newBuilder()
+                .setAsked(encode(read.asked()))
+                .setObserved(ClassicCodec.encode(read.observed()))
+                .setMaxSize(read.maxSize())
+                .setAdopts(read.adopts())
+                .build();
+    }
 
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.Fence fence) {
-            return message.setFence(Wire.ClaimOperation.Fence.newBuilder()
-                    .setReplaced(ValueCodec.encode(fence.replaced()))
-                    .setSessionTimeoutMillis(fence.sessionTimeoutMillis())
-                    .putAllPartitionCounts(fence.partitionCounts())
-                    .addAllTopics(fence.subscription().topics())
-                    .setAllTopics(fence.subscription().all())
-                    .setDropsOthers(fence.dropsOthers()));
-        }
+    private static Wire.ClaimOperation.TakeOver encode(BrokerOperation.TakeOver takeOver) {
+        return Wire.ClaimOperation.TakeOver.newBuilder()
+                .setSessionTimeoutMillis(takeOver.sessionTimeoutMillis())
+                .addAllProtocols(takeOver.protocols())
+                .addAllMembers(
+                        takeOver.members().stream().map(ResponseCodec::encode).toList())
+                .build();
+    }
 
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.Heartbeat heartbeat) {
-            return message.setHeartbeat(
-                    Wire.ClaimOperation.Heartbeat.newBuilder().setIdentity(ValueCodec.encode(heartbeat.identity())));
-        }
-
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.Leave leave) {
-            return message.setLeave(Wire.ClaimOperation.Leave.newBuilder()
-                    .setIdentity(ValueCodec.encode(leave.identity()))
-                    .setSuccessors(ValueCodec.encode(leave.successors())));
-        }
-
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.CheckExistence check) {
-            return message.setLook(Wire.ClaimOperation.Look.newBuilder()
-                    .setAskedAtMillis(check.askedAtMillis())
-                    .setFindsUsers(check.findsUsers()));
-        }
-
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.AskGateways ask) {
-            return message.setAskGateways(encode(ask));
-        }
-
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.ReadMembers read) {
-            return message.setReadMembers(Wire.ClaimOperation.ReadMembers.newBuilder()
-                    .setAsked(encode(read.asked()))
-                    .setObserved(ClassicCodec.encode(read.observed()))
-                    .setMaxSize(read.maxSize())
-                    .setAdopts(read.adopts()));
-        }
-
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.TakeOver takeOver) {
-            return message.setTakeOver(Wire.ClaimOperation.TakeOver.newBuilder()
-                    .setSessionTimeoutMillis(takeOver.sessionTimeoutMillis())
-                    .addAllProtocols(takeOver.protocols())
-                    .addAllMembers(takeOver.members().stream()
-                            .map(ResponseCodec::encode)
-                            .toList()));
-        }
-
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.ReadOffsets read) {
-            return message.setReadOffsets(SeekWireCodec.encode(read));
-        }
-
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.SetOffsets set) {
-            return message.setSetOffsets(SeekWireCodec.encode(set));
-        }
-
-        @Override
-        public Wire.ClaimOperation.Builder on(BrokerOperation.FenceProducer fence) {
-            return message.setFenceProducer(OperationCodec.encode(fence.producer()));
-        }
-
-        private static Wire.ClaimOperation.AskGateways encode(BrokerOperation.AskGateways ask) {
-            return Wire.ClaimOperation.AskGateways.newBuilder()
-                    .setCause(ask.cause())
-                    .setIntercepts(ask.intercepts())
-                    .build();
-        }
+    private static Wire.ClaimOperation.AskGateways encode(BrokerOperation.AskGateways ask) {
+        return Wire.ClaimOperation.AskGateways.newBuilder()
+                .setCause(ask.cause())
+                .setIntercepts(ask.intercepts())
+                .build();
     }
 
     /** The operation of a message; {@link InvalidFrameException} if it is none that this version knows. */
@@ -211,96 +183,54 @@ public final class OperationCodec {
 
     public static Wire.ClaimOutcome encode(BrokerOutcome outcome) {
         Wire.ClaimOutcome.Builder message = Wire.ClaimOutcome.newBuilder();
-        outcome.accept(new OutcomeEncoder(message));
+        switch (outcome) {
+            case BrokerOutcome.HeartbeatOk _ -> message.setHeartbeatOk(NOTHING);
+            case BrokerOutcome.Locked(var offsets) -> message.setLocked(NOTHING).setLockedOffsets(offsets.value());
+            case BrokerOutcome.Vacant(var offsets) -> message.setVacant(offsets.value());
+            case BrokerOutcome.Joined joined -> message.setJoined(encode(joined));
+            case BrokerOutcome.Fenced fenced -> message.setFenced(encode(fenced));
+            case BrokerOutcome.Left _ -> message.setLeft(NOTHING);
+            case BrokerOutcome.Absent _ -> message.setAbsent(NOTHING);
+            case BrokerOutcome.Present(var vacantWith, var listsClaim) ->
+                message.setPresent(Wire.ClaimOutcome.Present.newBuilder()
+                        .setOffsetsDigest(vacantWith.value())
+                        .setListsClaim(listsClaim));
+            case BrokerOutcome.OwnedElsewhere elsewhere ->
+                message.setOwnedElsewhere(elsewhere.detail())
+                        .setOccupants(encode(elsewhere.occupants()))
+                        .setCause(elsewhere.cause().name());
+            case BrokerOutcome.Lost(var detail, var gone) ->
+                message.setLost(
+                        Wire.ClaimOutcome.Lost.newBuilder().setDetail(detail).setGone(gone));
+            case BrokerOutcome.Observed(var group) -> message.setObserved(ClassicCodec.encode(group));
+            case BrokerOutcome.Convertible(var group) -> message.setConvertible(ClassicCodec.encode(group));
+            case BrokerOutcome.Unavailable(var detail) -> message.setUnavailable(detail);
+            case BrokerOutcome.OffsetsRead read -> message.setOffsetsRead(SeekWireCodec.encode(read));
+            case BrokerOutcome.OffsetsSet _ -> message.setOffsetsSet(NOTHING);
+            case BrokerOutcome.OffsetsRefused(var detail) -> message.setOffsetsRefused(detail);
+        }
         return message.build();
     }
 
-    private record OutcomeEncoder(Wire.ClaimOutcome.Builder message) implements BrokerOutcome.Handler {
-        @Override
-        public void on(BrokerOutcome.Locked outcome) {
-            message.setLocked(NOTHING).setLockedOffsets(outcome.offsets().value());
-        }
+    private static Wire.ClaimOutcome.Joined encode(BrokerOutcome.Joined joined) {
+        return Wire.ClaimOutcome.Joined.newBuilder()
+                .setIdentity(ValueCodec.encode(joined.identity()))
+                .setSessionTimeoutMillis(joined.sessionTimeoutMillis())
+                .setInPlace(joined.inPlace())
+                .setOffsetsDigest(joined.offsets().value())
+                .setAssigned(joined.assigned())
+                .setCoverage(encode(joined.coverage()))
+                .build();
+    }
 
-        @Override
-        public void on(BrokerOutcome.Vacant vacant) {
-            message.setVacant(vacant.offsets().value());
-        }
-
-        @Override
-        public void on(BrokerOutcome.Joined joined) {
-            message.setJoined(Wire.ClaimOutcome.Joined.newBuilder()
-                    .setIdentity(ValueCodec.encode(joined.identity()))
-                    .setSessionTimeoutMillis(joined.sessionTimeoutMillis())
-                    .setInPlace(joined.inPlace())
-                    .setOffsetsDigest(joined.offsets().value())
-                    .setAssigned(joined.assigned())
-                    .setCoverage(encode(joined.coverage())));
-        }
-
-        @Override
-        public void on(BrokerOutcome.Fenced fenced) {
-            message.setFenced(Wire.ClaimOutcome.Fenced.newBuilder()
-                    .setIdentity(ValueCodec.encode(fenced.identity()))
-                    .setInPlace(fenced.inPlace())
-                    .setOwnRebalances(fenced.ownRebalances())
-                    .setAssigned(fenced.assigned())
-                    .setCoverage(encode(fenced.coverage())));
-        }
-
-        @Override
-        public void on(BrokerOutcome.HeartbeatOk outcome) {
-            message.setHeartbeatOk(NOTHING);
-        }
-
-        @Override
-        public void on(BrokerOutcome.Left outcome) {
-            message.setLeft(NOTHING);
-        }
-
-        @Override
-        public void on(BrokerOutcome.Absent outcome) {
-            message.setAbsent(NOTHING);
-        }
-
-        @Override
-        public void on(BrokerOutcome.Present outcome) {
-            message.setPresent(Wire.ClaimOutcome.Present.newBuilder()
-                    .setOffsetsDigest(outcome.vacantWith().value())
-                    .setListsClaim(outcome.listsClaim()));
-        }
-
-        @Override
-        public void on(BrokerOutcome.OwnedElsewhere elsewhere) {
-            message.setOwnedElsewhere(elsewhere.detail())
-                    .setOccupants(encode(elsewhere.occupants()))
-                    .setCause(elsewhere.cause().name());
-        }
-
-        @Override
-        public void on(BrokerOutcome.Lost lost) {
-            message.setLost(
-                    Wire.ClaimOutcome.Lost.newBuilder().setDetail(lost.detail()).setGone(lost.gone()));
-        }
-
-        @Override
-        public void on(BrokerOutcome.Observed observed) {
-            message.setObserved(ClassicCodec.encode(observed.group()));
-        }
-
-        @Override
-        public void on(BrokerOutcome.Convertible convertible) {
-            message.setConvertible(ClassicCodec.encode(convertible.group()));
-        }
-
-        @Override
-        public void on(BrokerOutcome.Unavailable unavailable) {
-            message.setUnavailable(unavailable.detail());
-        }
-
-        @Override
-        public void on(BrokerOutcome.OfSeek outcome) {
-            SeekWireCodec.encode(outcome, message);
-        }
+    private static Wire.ClaimOutcome.Fenced encode(BrokerOutcome.Fenced fenced) {
+        return Wire.ClaimOutcome.Fenced.newBuilder()
+                .setIdentity(ValueCodec.encode(fenced.identity()))
+                .setInPlace(fenced.inPlace())
+                .setOwnRebalances(fenced.ownRebalances())
+                .setAssigned(fenced.assigned())
+                .setCoverage(encode(fenced.coverage()))
+                .build();
     }
 
     /** The outcome of a message; {@link InvalidFrameException} if it is none that this version knows. */

@@ -54,17 +54,7 @@ final class SeekWireCodec {
                 ValueCodec.decode(message.getTruncated()).partitions());
     }
 
-    static void encode(BrokerOutcome.OfSeek outcome, Wire.ClaimOutcome.Builder message) {
-        if (outcome instanceof BrokerOutcome.OffsetsRead read) {
-            message.setOffsetsRead(encode(read));
-        } else if (outcome instanceof BrokerOutcome.OffsetsRefused refused) {
-            message.setOffsetsRefused(refused.detail());
-        } else {
-            message.setOffsetsSet(Wire.Nothing.getDefaultInstance());
-        }
-    }
-
-    private static Wire.OffsetsRead encode(BrokerOutcome.OffsetsRead read) {
+    static Wire.OffsetsRead encode(BrokerOutcome.OffsetsRead read) {
         Wire.OffsetsRead.Builder message = Wire.OffsetsRead.newBuilder();
         read.partitions()
                 .forEach(each -> message.addPartitionsBuilder()

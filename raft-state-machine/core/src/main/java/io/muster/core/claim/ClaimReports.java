@@ -24,8 +24,7 @@ import java.util.Optional;
  * @param before the claim's phase while the operation was under way
  * @param stage how far a first join had come
  */
-record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase before, Stage stage, long arrivedAtMillis)
-        implements BrokerOutcome.Handler {
+record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase before, Stage stage, long arrivedAtMillis) {
     /** How long the claim waits before it rejoins, unless the gateway reports earlier that the offsets are deleted. */
     static final long DELETION_WINDOW_MILLIS = 5_000;
 
@@ -54,10 +53,32 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         if (waits) {
             reports.awaitRevocations();
         } else {
-            outcome.accept(reports);
+            reports.apply(outcome);
         }
         DeferredClaim.endIfOver(draft);
         return hadGap && !waits;
+    }
+
+    private void apply(BrokerOutcome outcome) {
+        switch (outcome) {
+            case BrokerOutcome.HeartbeatOk _ -> onHeartbeatOk();
+            case BrokerOutcome.Vacant(var offsets) -> DeferredClaim.onVacant(draft, offsets);
+            case BrokerOutcome.Locked locked -> onLocked(locked);
+            case BrokerOutcome.Joined joined -> onJoined(joined);
+            case BrokerOutcome.Fenced fenced ->
+                hold(new Claim.Held(fenced.identity(), ((BrokerOperation.Fence) operation).sessionTimeoutMillis()));
+            case BrokerOutcome.Left _ -> onLeft();
+            case BrokerOutcome.Absent _ -> onAbsent();
+            case BrokerOutcome.Present present -> onPresent(present);
+            case BrokerOutcome.OwnedElsewhere answer -> onOwnedElsewhere(answer);
+            case BrokerOutcome.Observed(var group) ->
+                Upgrade.onObserved(draft, (BrokerOperation.AskGateways) operation, group)
+                        .ifPresent(next -> ClaimDraft.start(draft, next));
+            case BrokerOutcome.Convertible found -> onConvertible(found);
+            case BrokerOutcome.Lost lost -> onLost(lost);
+            case BrokerOutcome.Unavailable(var detail) -> onUnavailable(detail);
+            case BrokerOutcome.OfSeek _ -> throw new IllegalStateException(operation + " cannot end as " + outcome);
+        }
     }
 
     /** A removed member reads on until its next heartbeat. So the claim counts as lost, and is taken again, until no member reads. */
@@ -88,14 +109,8 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         };
     }
 
-    @Override
-    public void on(BrokerOutcome.Vacant vacant) {
-        DeferredClaim.onVacant(draft, vacant.offsets());
-    }
-
     /** The listed member may be our old one, whose identity can still commit, unless this is a first claim or it has left on purpose. */
-    @Override
-    public void on(BrokerOutcome.Locked locked) {
+    private void onLocked(BrokerOutcome.Locked locked) {
         boolean isNewMember = switch (before) {
             case JOINING, DEFERRED -> !hasMembers() || Upgrade.isUnderWay(draft);
             case SUSPENDED -> true;
@@ -121,8 +136,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         }
     }
 
-    @Override
-    public void on(BrokerOutcome.Joined joined) {
+    private void onJoined(BrokerOutcome.Joined joined) {
         if (draft.group().claim() instanceof Claim.Held held && !joined.completes(held.identity())) {
             // The fence revokes the provisional identity, and shows whether others could have used the group.
             ClaimDraft.want(draft, Wanted.FENCE);
@@ -130,11 +144,6 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         }
         hold(new Claim.Held(joined.identity(), joined.sessionTimeoutMillis()));
         Upgrade.onClaimed(draft);
-    }
-
-    @Override
-    public void on(BrokerOutcome.Fenced fenced) {
-        hold(new Claim.Held(fenced.identity(), ((BrokerOperation.Fence) operation).sessionTimeoutMillis()));
     }
 
     private void hold(Claim.Held held) {
@@ -147,8 +156,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         ClaimDraft.armHeartbeat(draft, held);
     }
 
-    @Override
-    public void on(BrokerOutcome.HeartbeatOk ok) {
+    private void onHeartbeatOk() {
         ClaimDraft.onSuccess(draft);
         if (draft.group().claim() instanceof Claim.Held held) {
             ClaimDraft.armHeartbeat(draft, held);
@@ -156,8 +164,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
     }
 
     /** If the group still has members, the claim left only for an offset deletion. If it does not exist, its first member never joined. */
-    @Override
-    public void on(BrokerOutcome.Left left) {
+    private void onLeft() {
         ClaimDraft.onSuccess(draft);
         ClaimDraft.wantOnly(draft, Wanted.NOTHING);
         draft.cancel(ClaimDraft.HEARTBEAT);
@@ -176,8 +183,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
     }
 
     /** Deletes the group, unless it has stopped only lately, a member wants to join by now, or a pause or an adoption waits for one. */
-    @Override
-    public void on(BrokerOutcome.Absent absent) {
+    private void onAbsent() {
         if (before == ClaimPhase.UNCLAIMED) {
             PoolOffsets.onDeleted(draft, topic -> true);
         }
@@ -201,14 +207,12 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
                         .anyMatch(last -> !draft.clock().hasPassedSince(last.atMillis(), keptMillis));
     }
 
-    @Override
-    public void on(BrokerOutcome.Present present) {
+    private void onPresent(BrokerOutcome.Present present) {
         EarlyRelease.onChecked(draft, present);
         LeftoverClaim.onChecked(draft, present);
     }
 
-    @Override
-    public void on(BrokerOutcome.OwnedElsewhere answer) {
+    private void onOwnedElsewhere(BrokerOutcome.OwnedElsewhere answer) {
         if (operation instanceof BrokerOperation.ReadMembers read && Adoption.isFirstReading(read.asked())) {
             return;
         }
@@ -235,14 +239,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         }
     }
 
-    @Override
-    public void on(BrokerOutcome.Observed seen) {
-        Upgrade.onObserved(draft, (BrokerOperation.AskGateways) operation, seen.group())
-                .ifPresent(next -> ClaimDraft.start(draft, next));
-    }
-
-    @Override
-    public void on(BrokerOutcome.Convertible found) {
+    private void onConvertible(BrokerOutcome.Convertible found) {
         Upgrade.Reading reading =
                 Upgrade.onRead(draft, ((BrokerOperation.ReadMembers) operation).asked(), found.group());
         if (reading == Upgrade.Reading.STORED) {
@@ -255,8 +252,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         }
     }
 
-    @Override
-    public void on(BrokerOutcome.Lost lost) {
+    private void onLost(BrokerOutcome.Lost lost) {
         if (DeferredClaim.isServing(draft) || (before == ClaimPhase.JOINING && hasMembers())) {
             // A late join of ours displaced this one. Recording a lost claim would skip the retry's check of the
             // offsets.
@@ -280,22 +276,20 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         }
     }
 
-    /** No request waits for a check of the group's existence, and the release timer repeats it. */
-    @Override
-    public void on(BrokerOutcome.Unavailable unavailable) {
-        if (operation instanceof BrokerOperation.Heartbeat) {
-            ClaimDraft.onHeartbeatFailure(draft, unavailable.detail());
-        } else if (operation instanceof BrokerOperation.AskGateways
-                || operation instanceof BrokerOperation.ReadMembers) {
-            onReadFailed(unavailable.detail());
-        } else if (!(operation instanceof BrokerOperation.CheckExistence)) {
-            onFailure(unavailable.detail(), before == ClaimPhase.LOCKED && !DeferredClaim.isServing(draft));
+    private void onUnavailable(String detail) {
+        switch (operation) {
+            case BrokerOperation.Heartbeat _ -> ClaimDraft.onHeartbeatFailure(draft, detail);
+            case BrokerOperation.AskGateways _, BrokerOperation.ReadMembers _ -> onReadFailed(detail);
+            case BrokerOperation.Join _, BrokerOperation.TakeOver _, BrokerOperation.Fence _, BrokerOperation.Leave _ ->
+                onFailure(detail, before == ClaimPhase.LOCKED && !DeferredClaim.isServing(draft));
+            // No request waits for this check, and the release timer repeats it.
+            case BrokerOperation.CheckExistence _ -> {}
+            case BrokerOperation.Prioritize _,
+                    BrokerOperation.ReadOffsets _,
+                    BrokerOperation.SetOffsets _,
+                    BrokerOperation.FenceProducer _ ->
+                throw new IllegalStateException(operation + " is no step of the claim");
         }
-    }
-
-    @Override
-    public void on(BrokerOutcome.OfSeek outcome) {
-        throw new IllegalStateException(operation + " cannot end as " + outcome);
     }
 
     /** The next try begins with a join, because the classic members may have left. */

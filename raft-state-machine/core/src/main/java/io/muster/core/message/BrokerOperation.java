@@ -18,36 +18,6 @@ import java.util.TreeMap;
  * reading and setting offsets, and producer fences. Its wire form keeps the name {@code Wire.ClaimOperation}, which releases have published.
  */
 public sealed interface BrokerOperation {
-    /** One method per operation, so that an unhandled operation is a compile error. */
-    interface Handler<T> {
-        T on(Join operation);
-
-        T on(Prioritize operation);
-
-        T on(Fence operation);
-
-        T on(Heartbeat operation);
-
-        T on(Leave operation);
-
-        T on(CheckExistence operation);
-
-        T on(AskGateways operation);
-
-        T on(ReadMembers operation);
-
-        T on(TakeOver operation);
-
-        T on(ReadOffsets operation);
-
-        T on(SetOffsets operation);
-
-        T on(FenceProducer operation);
-    }
-
-    /** Calls the handler's method for this operation. */
-    <T> T accept(Handler<T> handler);
-
     /** Whether it enters a group anew, and so may wait for the broker's initial rebalance delay. */
     default boolean isFirstJoin() {
         return this instanceof Join || this instanceof TakeOver;
@@ -81,11 +51,6 @@ public sealed interface BrokerOperation {
         public Join(int sessionTimeoutMillis) {
             this(sessionTimeoutMillis, false);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /**
@@ -93,12 +58,7 @@ public sealed interface BrokerOperation {
      * may report {@link BrokerOutcome.Joined} with a provisional identity, under which the broker takes commits until the join ends (ADR 5).
      * It reports nothing else.
      */
-    record Prioritize() implements BrokerOperation {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record Prioritize() implements BrokerOperation {}
 
     /**
      * Replaces our static member by a JoinGroup with its instance id and an empty member id. Reports {@link BrokerOutcome.Fenced}.
@@ -123,20 +83,10 @@ public sealed interface BrokerOperation {
         public Fence(ClaimIdentity replaced, int sessionTimeoutMillis) {
             this(replaced, sessionTimeoutMillis, Collections.emptySortedMap(), ClaimSubscription.NONE, false);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** Keeps the session alive. */
-    record Heartbeat(ClaimIdentity identity) implements BrokerOperation {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record Heartbeat(ClaimIdentity identity) implements BrokerOperation {}
 
     /**
      * Leaves the upstream group.
@@ -148,11 +98,6 @@ public sealed interface BrokerOperation {
         public Leave(ClaimIdentity identity) {
             this(identity, ClassicMembers.NONE);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /**
@@ -162,12 +107,7 @@ public sealed interface BrokerOperation {
      * @param askedAtMillis the leader's monotonic time; it matches a report to this check
      * @param findsUsers whether the outcome shall have what shows who uses the group
      */
-    record CheckExistence(long askedAtMillis, boolean findsUsers) implements BrokerOperation {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record CheckExistence(long askedAtMillis, boolean findsUsers) implements BrokerOperation {}
 
     /**
      * Asks every gateway what it has seen of a classic group. Reports {@link BrokerOutcome.Observed}.
@@ -175,12 +115,7 @@ public sealed interface BrokerOperation {
      * @param cause who wants the group upgraded, for the history
      * @param intercepts whether a gateway's answer also says that it passes none of the group's requests any more
      */
-    record AskGateways(String cause, boolean intercepts) implements BrokerOperation {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record AskGateways(String cause, boolean intercepts) implements BrokerOperation {}
 
     /**
      * Describes a classic group upstream, and adds what the gateways have seen. Reports {@link BrokerOutcome.Convertible}, or
@@ -190,12 +125,7 @@ public sealed interface BrokerOperation {
      * @param adopts whether the group may be empty, must be stable, and must use only assignors that Muster knows
      */
     record ReadMembers(AskGateways asked, ObservedGroup observed, int maxSize, boolean adopts)
-            implements BrokerOperation {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+            implements BrokerOperation {}
 
     /**
      * Removes these classic members upstream, and goes on as a {@link Join} that members wait for. It reports
@@ -208,11 +138,6 @@ public sealed interface BrokerOperation {
         public TakeOver {
             members = List.copyOf(members);
             protocols = List.copyOf(protocols);
-        }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
         }
     }
 
@@ -247,11 +172,6 @@ public sealed interface BrokerOperation {
         public static ReadOffsets current(PartitionScope scope, boolean bestEffort) {
             return new ReadOffsets("", scope, PartitionOffsets.NONE, false, PartitionOffsets.NONE, 0, bestEffort);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /**
@@ -270,21 +190,11 @@ public sealed interface BrokerOperation {
         public SetOffsets(ClaimIdentity identity, List<OffsetMove> moves, boolean keepsMetadata) {
             this(identity, moves, keepsMetadata, Partitions.none());
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /**
      * Aborts the open transaction of a removed member. Reports {@link BrokerOutcome.Absent} if the member has none any more, and
      * {@link BrokerOutcome.Present} if the gateway cannot tell whose the open transaction is.
      */
-    record FenceProducer(TransactionalProducer producer) implements BrokerOperation {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record FenceProducer(TransactionalProducer producer) implements BrokerOperation {}
 }

@@ -12,52 +12,13 @@ import java.util.Optional;
 
 /** The upstream cluster's answer to a {@link BrokerOperation}. */
 public sealed interface BrokerOutcome {
-    /** One method per outcome, so that an unhandled outcome is a compile error. */
-    interface Handler {
-        void on(Vacant outcome);
-
-        void on(Locked outcome);
-
-        void on(Joined outcome);
-
-        void on(Fenced outcome);
-
-        void on(HeartbeatOk outcome);
-
-        void on(Left outcome);
-
-        void on(Absent outcome);
-
-        void on(Present outcome);
-
-        void on(OwnedElsewhere outcome);
-
-        void on(Observed outcome);
-
-        void on(Convertible outcome);
-
-        void on(Lost outcome);
-
-        void on(Unavailable outcome);
-
-        void on(OfSeek outcome);
-    }
-
-    /** Calls the handler's method for this outcome. */
-    void accept(Handler handler);
-
     /** Whether the operation is over; if not, another outcome follows. */
     default boolean isFinal() {
         return !(this instanceof Vacant || this instanceof Locked);
     }
 
     /** The group is empty upstream and has these offsets. The join is deferred, so other clients can still join. */
-    record Vacant(OffsetsDigest offsets) implements BrokerOutcome {
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
-    }
+    record Vacant(OffsetsDigest offsets) implements BrokerOutcome {}
 
     /**
      * Upstream lists our member but has not answered the join yet. Other clients can no longer join.
@@ -67,11 +28,6 @@ public sealed interface BrokerOutcome {
     record Locked(OffsetsDigest offsets) implements BrokerOutcome {
         public Locked() {
             this(OffsetsDigest.UNKNOWN);
-        }
-
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
         }
     }
 
@@ -116,11 +72,6 @@ public sealed interface BrokerOutcome {
         public Joined withOffsets(OffsetsDigest read) {
             return new Joined(identity, sessionTimeoutMillis, inPlace, read, assigned, coverage);
         }
-
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
     }
 
     /**
@@ -156,34 +107,14 @@ public sealed interface BrokerOutcome {
             int rebalances = identity.generation() - earlier.generation();
             return rebalances >= (inPlace ? 0 : 1) && rebalances <= ownRebalances;
         }
-
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
     }
 
-    record HeartbeatOk() implements BrokerOutcome {
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
-    }
+    record HeartbeatOk() implements BrokerOutcome {}
 
-    record Left() implements BrokerOutcome {
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
-    }
+    record Left() implements BrokerOutcome {}
 
     /** Neither the group nor its offsets exist upstream. */
-    record Absent() implements BrokerOutcome {
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
-    }
+    record Absent() implements BrokerOutcome {}
 
     /**
      * The group or its offsets still exist upstream, or a transaction that {@link BrokerOperation.FenceProducer} has left open. Only a
@@ -195,11 +126,6 @@ public sealed interface BrokerOutcome {
     record Present(OffsetsDigest vacantWith, boolean listsClaim) implements BrokerOutcome {
         public Present() {
             this(OffsetsDigest.UNKNOWN, false);
-        }
-
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
         }
     }
 
@@ -215,36 +141,16 @@ public sealed interface BrokerOutcome {
                     detail,
                     occupants == Occupants.OTHER_CLUSTER ? RefusalCause.Other.FOREIGN_CLAIM : RefusalCause.Other.NONE);
         }
-
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
     }
 
     /** What gateways have seen of a classic group. */
-    record Observed(ObservedGroup group) implements BrokerOutcome {
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
-    }
+    record Observed(ObservedGroup group) implements BrokerOutcome {}
 
     /** The classic group can be upgraded. */
-    record Convertible(ClassicGroup group) implements BrokerOutcome {
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
-    }
+    record Convertible(ClassicGroup group) implements BrokerOutcome {}
 
     /** The outcomes of reading and setting offsets. */
-    sealed interface OfSeek extends BrokerOutcome {
-        @Override
-        default void accept(Handler handler) {
-            handler.on(this);
-        }
-    }
+    sealed interface OfSeek extends BrokerOutcome {}
 
     /** @param partitions ordered by topic and number */
     record OffsetsRead(List<PartitionOffsets> partitions, Optional<PrecedingRecords> preceding) implements OfSeek {
@@ -291,18 +197,8 @@ public sealed interface BrokerOutcome {
         public Lost(String detail) {
             this(detail, false);
         }
-
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
     }
 
     /** Upstream's coordinator could not be reached or answered with a retriable error; the operation may have happened. */
-    record Unavailable(String detail) implements BrokerOutcome {
-        @Override
-        public void accept(Handler handler) {
-            handler.on(this);
-        }
-    }
+    record Unavailable(String detail) implements BrokerOutcome {}
 }

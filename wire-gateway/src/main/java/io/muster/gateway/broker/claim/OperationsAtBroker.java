@@ -64,79 +64,43 @@ final class OperationsAtBroker {
 
     /** Gives the end of the operation, or fails if the broker did not answer. */
     CompletableFuture<BrokerOutcome> execute(OperationTask task) {
-        return task.operation().accept(new BrokerOperation.Handler<CompletableFuture<BrokerOutcome>>() {
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Join join) {
-                return join.deferrable()
-                        ? describeAndJoin(task, join.sessionTimeoutMillis())
-                        : joinNow(task, join.sessionTimeoutMillis());
-            }
-
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Prioritize prioritize) {
+        return switch (task.operation()) {
+            case BrokerOperation.Heartbeat(var identity) ->
+                others.use(connection -> calls(connection, task).heartbeat(identity));
+            case BrokerOperation.Join join when join.deferrable() -> describeAndJoin(task, join.sessionTimeoutMillis());
+            case BrokerOperation.Join join -> joinNow(task, join.sessionTimeoutMillis());
+            case BrokerOperation.Prioritize _ ->
                 throw new IllegalArgumentException("Prioritize is never sent to a broker");
-            }
-
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Fence fence) {
-                return fence(task, fence);
-            }
-
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Heartbeat heartbeat) {
-                return others.use(connection -> calls(connection, task).heartbeat(heartbeat.identity()));
-            }
-
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.Leave leave) {
-                return leave.successors().count() == 0
+            case BrokerOperation.Fence fence -> fence(task, fence);
+            case BrokerOperation.Leave leave ->
+                leave.successors().count() == 0
                         ? leave(task, leave)
                         : migrate(task, new MemberSwap(leave, shared.claimName()));
-            }
-
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.CheckExistence check) {
-                return inspector
-                        .describe(task.groupId())
-                        .thenCompose(group -> check.findsUsers() && presence(group) instanceof BrokerOutcome.Present
-                                ? findUsers(group)
-                                : completedFuture(presence(group)));
-            }
-
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.AskGateways ask) {
+            case BrokerOperation.CheckExistence check -> checkExistence(task, check);
+            case BrokerOperation.AskGateways _ ->
                 throw new IllegalArgumentException("a gateway answers this without a broker");
-            }
+            case BrokerOperation.ReadMembers read -> readMembers(task, read);
+            case BrokerOperation.TakeOver takeOver -> migrate(task, new MemberSwap(takeOver, shared.claimName()));
+            case BrokerOperation.ReadOffsets read -> shared.seeks().read(broker, task.groupId(), read);
+            case BrokerOperation.SetOffsets set -> shared.seeks().set(broker, task.groupId(), set, task::begin);
+            case BrokerOperation.FenceProducer(var producer) ->
+                shared.producers().fence(broker, task.groupId(), producer);
+        };
+    }
 
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.ReadMembers read) {
-                return inspector
-                        .describe(task.groupId())
-                        .thenApply(group -> MigrationSteps.convert(group, read))
-                        .thenCompose(
-                                result -> remove(task, result.pendingMembers()).thenApply(removed -> result.outcome()));
-            }
+    private CompletableFuture<BrokerOutcome> checkExistence(OperationTask task, BrokerOperation.CheckExistence check) {
+        return inspector
+                .describe(task.groupId())
+                .thenCompose(group -> check.findsUsers() && presence(group) instanceof BrokerOutcome.Present
+                        ? findUsers(group)
+                        : completedFuture(presence(group)));
+    }
 
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.TakeOver takeOver) {
-                return migrate(task, new MemberSwap(takeOver, shared.claimName()));
-            }
-
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.ReadOffsets read) {
-                return shared.seeks().read(broker, task.groupId(), read);
-            }
-
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.SetOffsets set) {
-                return shared.seeks().set(broker, task.groupId(), set, task::begin);
-            }
-
-            @Override
-            public CompletableFuture<BrokerOutcome> on(BrokerOperation.FenceProducer fence) {
-                return shared.producers().fence(broker, task.groupId(), fence.producer());
-            }
-        });
+    private CompletableFuture<BrokerOutcome> readMembers(OperationTask task, BrokerOperation.ReadMembers read) {
+        return inspector
+                .describe(task.groupId())
+                .thenApply(group -> MigrationSteps.convert(group, read))
+                .thenCompose(result -> remove(task, result.pendingMembers()).thenApply(removed -> result.outcome()));
     }
 
     GroupInspector inspector() {
