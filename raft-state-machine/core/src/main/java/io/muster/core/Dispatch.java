@@ -56,43 +56,29 @@ import java.util.function.Consumer;
  *
  * @param index the arrival's place in the decision
  */
-record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index, Arrival arrival)
-        implements Command.Handler<Optional<GroupLogic<?, ?>>> {
+record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index, Arrival arrival) {
     private static final String AFTER_GAP = "others may have had the group upstream";
 
-    @Override
-    public Optional<GroupLogic<?, ?>> on(ConsumerCommand command) {
-        return toType(types.consumer(), command);
+    Optional<GroupLogic<?, ?>> run() {
+        return switch (arrival.command()) {
+            case ConsumerCommand command -> toType(types.consumer(), command);
+            case StreamsCommand command -> toStreams(command);
+            case CommitCommand command -> commitCommand(command);
+            case InternalCommand command -> {
+                Optional<GroupLogic<?, ?>> logic = internalCommand(command);
+                draft.reply(index, new Response.Done());
+                yield logic;
+            }
+            case GroupCommand command -> groupCommand(command);
+            case OperatorCommand command -> operatorCommand(command);
+        };
     }
 
-    @Override
-    public Optional<GroupLogic<?, ?>> on(StreamsCommand command) {
+    private Optional<GroupLogic<?, ?>> toStreams(StreamsCommand command) {
         if (command instanceof MemberHeartbeat join && join.joins()) {
             Adoption.makeWayForStreams(draft);
         }
         return toType(types.streams(), command);
-    }
-
-    @Override
-    public Optional<GroupLogic<?, ?>> on(GroupCommand command) {
-        return command.accept(new GroupCommands());
-    }
-
-    @Override
-    public Optional<GroupLogic<?, ?>> on(CommitCommand command) {
-        return command.accept(new CommitCommands());
-    }
-
-    @Override
-    public Optional<GroupLogic<?, ?>> on(OperatorCommand command) {
-        return command.accept(new OperatorCommands());
-    }
-
-    @Override
-    public Optional<GroupLogic<?, ?>> on(InternalCommand command) {
-        Optional<GroupLogic<?, ?>> logic = command.accept(new InternalCommands());
-        draft.reply(index, new Response.Done());
-        return logic;
     }
 
     private <C extends Command> Optional<GroupLogic<?, ?>> toType(GroupLogic<C, ?> logic, C command) {
@@ -111,366 +97,270 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                         : GroupValidation.notOfType(draft, logic.type()));
     }
 
-    private final class GroupCommands implements GroupCommand.Handler<Optional<GroupLogic<?, ?>>> {
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.Describe describe) {
-            if (draft.group().id().isEmpty()) {
-                return reply(new Refused(GroupError.INVALID_GROUP_ID, "GroupId can't be empty."));
-            }
-            return reply(
-                    draft.group().is(describe.type())
-                            ? types.of(describe.type()).describeToClient(draft)
-                            : GroupValidation.notOfType(draft, describe.type()));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.Delete delete) {
-            return unlessSeeking(logic -> claims.delete(draft, index, arrival));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.Release release) {
-            if (!draft.group().exists() && Adoption.isRequested(draft.group())) {
-                Adoption.onRelease(draft);
-                draft.forgetIfNothingIsLeft();
-                return reply(new Response.Done());
-            }
-            Optional<String> obstacle = Adoption.mixedAssignors(draft.group());
-            if (obstacle.isPresent()) {
-                return reply(new Refused(GroupError.INCONSISTENT_GROUP_PROTOCOL, obstacle.get()));
-            }
-            return unlessSeeking(logic -> {
-                Adoption.onRelease(draft);
-                if (logic.beginDowngrade(draft)) {
-                    reply(new Response.Done());
-                } else {
-                    claims.release(draft, index, arrival);
-                }
-            });
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.RemoveMembers remove) {
-            return answerAndConclude(logic -> logic.removeMembers(draft, index, remove));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.ShortenSession shorten) {
-            return answerAndConclude(logic -> MemberTimers.shortenSession(draft, index, shorten));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.ConnectionClosed closed) {
-            ifExists(logic -> logic.onConnectionClosed(draft, closed, arrival.arrivedAtMillis()));
-            return reply(new Response.Done());
-        }
-
-        /** The leader renews the timers when the command arrives, at no cost per member. */
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.RenewSessions renew) {
-            return reply(new Response.Done());
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.OffsetsReset reset) {
-            OffsetResets.note(draft, reset.setBy(), reset.moves(), reset.unlisted());
-            return reply(new Response.Done());
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.AlterConfigs alter) {
-            Optional<String> error = GroupConfigUpdates.validate(
-                            alter.changes(), draft.context().config())
-                    .or(() -> GroupConfigUpdates.validateLevel(
-                            alter.changes(), draft.context().featureLevel()))
-                    .or(() -> Adoption.validate(draft, alter.changes()))
-                    .or(() -> LoadPlans.validate(draft, types.consumer(), alter.changes()));
-            if (error.isPresent()) {
-                return reply(new Refused(
-                        GroupError.INVALID_CONFIG,
-                        GroupConfigUpdates.limitExceededBy(alter.changes()).withMessage(error.get())));
-            }
-            SortedMap<String, String> next = GroupConfigUpdates.changed(draft.group(), alter.changes());
-            reply(new Response.Done());
-            if (alter.validateOnly() || next.equals(draft.group().configs())) {
-                return Optional.empty();
-            }
-            draft.emit(new CommonRecord.ConfigsSet(next));
-            Disconnects.onConfigsChanged(draft);
-            LoadPlans.forgetIfOff(draft);
-            draft.forgetIfNothingIsLeft();
-            return ifExists(logic -> logic.onConfigsChanged(draft));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(GroupCommand.DescribeConfigs describe) {
-            return reply(new Response.Configs(draft.group().configs()));
-        }
-
-        private Optional<GroupLogic<?, ?>> unlessSeeking(Consumer<GroupLogic<?, ?>> step) {
-            Optional<Refused> refusal = SeekValidation.whileRunning(draft.group());
-            return refusal.isPresent() ? reply(refusal.get()) : answer(step);
-        }
+    private Optional<GroupLogic<?, ?>> groupCommand(GroupCommand command) {
+        return switch (command) {
+            case GroupCommand.Describe describe -> describe(describe);
+            case GroupCommand.Delete _ -> unlessSeeking(logic -> claims.delete(draft, index, arrival));
+            case GroupCommand.Release _ -> release();
+            case GroupCommand.RemoveMembers remove ->
+                answerAndConclude(logic -> logic.removeMembers(draft, index, remove));
+            case GroupCommand.ShortenSession shorten ->
+                answerAndConclude(logic -> MemberTimers.shortenSession(draft, index, shorten));
+            case GroupCommand.ConnectionClosed closed ->
+                done(() -> ifExists(logic -> logic.onConnectionClosed(draft, closed, arrival.arrivedAtMillis())));
+            // The leader renews the timers when the command arrives, at no cost per member.
+            case GroupCommand.RenewSessions _ -> reply(new Response.Done());
+            case GroupCommand.OffsetsReset reset ->
+                done(() -> OffsetResets.note(draft, reset.setBy(), reset.moves(), reset.unlisted()));
+            case GroupCommand.AlterConfigs alter -> alterConfigs(alter);
+            case GroupCommand.DescribeConfigs _ ->
+                reply(new Response.Configs(draft.group().configs()));
+        };
     }
 
-    private final class OperatorCommands implements OperatorCommand.Handler<Optional<GroupLogic<?, ?>>> {
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.Inspect inspect) {
-            return answer(logic -> reply(new GroupInspection(
-                    logic.describe(draft.group(), draft.context()),
-                    claims.describe(draft.group(), draft.memory()),
-                    logic.describeWaits(draft.group(), draft.context()),
-                    draft.wholeHistory(),
-                    draft.group().constraints().all())));
+    private Optional<GroupLogic<?, ?>> describe(GroupCommand.Describe describe) {
+        if (draft.group().id().isEmpty()) {
+            return reply(new Refused(GroupError.INVALID_GROUP_ID, "GroupId can't be empty."));
         }
+        return reply(
+                draft.group().is(describe.type())
+                        ? types.of(describe.type()).describeToClient(draft)
+                        : GroupValidation.notOfType(draft, describe.type()));
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.History command) {
-            boolean isKnown =
-                    draft.group().exists() || draft.group().history().last().isPresent();
-            return reply(isKnown ? new Response.GroupHistory(draft.wholeHistory()) : GroupValidation.notFound(draft));
+    private Optional<GroupLogic<?, ?>> release() {
+        if (!draft.group().exists() && Adoption.isRequested(draft.group())) {
+            Adoption.onRelease(draft);
+            draft.forgetIfNothingIsLeft();
+            return reply(new Response.Done());
         }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.Freeze freeze) {
-            return answer(logic -> Freezes.freeze(draft, index, freeze));
+        Optional<String> obstacle = Adoption.mixedAssignors(draft.group());
+        if (obstacle.isPresent()) {
+            return reply(new Refused(GroupError.INCONSISTENT_GROUP_PROTOCOL, obstacle.get()));
         }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.Thaw thaw) {
-            return answer(logic -> logic.thaw(draft, index));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.Pause pause) {
-            return answer(logic -> draft.reply(index, logic.steering().pause(draft, pause)));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.Resume resume) {
-            return answer(logic -> draft.reply(index, logic.steering().resume(draft, resume)));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.Drain drain) {
-            return answer(logic -> draft.reply(index, logic.steering().drain(draft, drain)));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.Undrain undrain) {
-            return answer(logic -> draft.reply(index, logic.steering().undrain(draft, undrain)));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.SetPool set) {
-            SortedSet<String> topics = PoolOffsets.topicsOf(set.offsets());
-            if (arrival.mayWait() && !KnownTopics.of(draft).unknownAmong(topics).isEmpty()) {
-                draft.awaitTopics(index, topics);
-                return Optional.empty();
+        return unlessSeeking(logic -> {
+            Adoption.onRelease(draft);
+            if (logic.beginDowngrade(draft)) {
+                reply(new Response.Done());
+            } else {
+                claims.release(draft, index, arrival);
             }
-            return reply(PoolRules.set(draft, types.of(draft.group()), set));
-        }
+        });
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.RenewPools renew) {
-            PoolOffsets.renew(draft, renew);
-            return reply(new Response.Done());
+    private Optional<GroupLogic<?, ?>> alterConfigs(GroupCommand.AlterConfigs alter) {
+        Optional<String> error = GroupConfigUpdates.validate(
+                        alter.changes(), draft.context().config())
+                .or(() -> GroupConfigUpdates.validateLevel(
+                        alter.changes(), draft.context().featureLevel()))
+                .or(() -> Adoption.validate(draft, alter.changes()))
+                .or(() -> LoadPlans.validate(draft, types.consumer(), alter.changes()));
+        if (error.isPresent()) {
+            return reply(new Refused(
+                    GroupError.INVALID_CONFIG,
+                    GroupConfigUpdates.limitExceededBy(alter.changes()).withMessage(error.get())));
         }
+        SortedMap<String, String> next = GroupConfigUpdates.changed(draft.group(), alter.changes());
+        reply(new Response.Done());
+        if (alter.validateOnly() || next.equals(draft.group().configs())) {
+            return Optional.empty();
+        }
+        draft.emit(new CommonRecord.ConfigsSet(next));
+        Disconnects.onConfigsChanged(draft);
+        LoadPlans.forgetIfOff(draft);
+        draft.forgetIfNothingIsLeft();
+        return ifExists(logic -> logic.onConfigsChanged(draft));
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.DeletePool delete) {
-            return reply(PoolRules.delete(draft, types.of(draft.group()), delete));
-        }
+    private Optional<GroupLogic<?, ?>> unlessSeeking(Consumer<GroupLogic<?, ?>> step) {
+        Optional<Refused> refusal = SeekValidation.whileRunning(draft.group());
+        return refusal.isPresent() ? reply(refusal.get()) : answer(step);
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.StartSeek start) {
-            return answer(logic -> seeks(logic).start(index, start.request()));
-        }
+    private Optional<GroupLogic<?, ?>> operatorCommand(OperatorCommand command) {
+        return switch (command) {
+            case OperatorCommand.Inspect _ -> inspect();
+            case OperatorCommand.History _ -> history();
+            case OperatorCommand.Freeze freeze -> answer(logic -> Freezes.freeze(draft, index, freeze));
+            case OperatorCommand.Thaw _ -> answer(logic -> logic.thaw(draft, index));
+            case OperatorCommand.Pause pause ->
+                answer(logic -> draft.reply(index, logic.steering().pause(draft, pause)));
+            case OperatorCommand.Resume resume ->
+                answer(logic -> draft.reply(index, logic.steering().resume(draft, resume)));
+            case OperatorCommand.Drain drain ->
+                answer(logic -> draft.reply(index, logic.steering().drain(draft, drain)));
+            case OperatorCommand.Undrain undrain ->
+                answer(logic -> draft.reply(index, logic.steering().undrain(draft, undrain)));
+            case OperatorCommand.SetPool set -> setPool(set);
+            case OperatorCommand.RenewPools renew -> done(() -> PoolOffsets.renew(draft, renew));
+            case OperatorCommand.DeletePool delete -> reply(PoolRules.delete(draft, types.of(draft.group()), delete));
+            case OperatorCommand.StartSeek start -> answer(logic -> seeks(logic).start(index, start.request()));
+            case OperatorCommand.ControlSeek control ->
+                answer(logic -> seeks(logic).control(index, control));
+            case OperatorCommand.ResetTopology _ -> ifStreams(() -> TopologyUpdates.reset(draft, index));
+            case OperatorCommand.ApproveTopology approve ->
+                ifStreams(() -> TopologyProposals.approve(draft, index, approve.version(), StreamsGroupEpoch::raise));
+            case OperatorCommand.ApproveDescribedTopology approve ->
+                ifStreams(() -> DescribedVersions.approve(draft, index, approve.expected(), StreamsGroupEpoch::raise));
+            case OperatorCommand.RollBackTopology rollBack ->
+                ifStreams(() -> TopologyRollbacks.rollBack(draft, index, rollBack.version(), StreamsGroupEpoch::raise));
+            case OperatorCommand.BalanceLoad balance -> answer(logic -> reply(LoadPlans.apply(draft, logic, balance)));
+            case OperatorCommand.RepairStall stall -> done(() -> new StallRepairs(draft).onStall(stall));
+            case OperatorCommand.EndRepair end -> done(() -> new StallRepairs(draft).onOffsetChanged(end));
+        };
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.ControlSeek control) {
-            return answer(logic -> seeks(logic).control(index, control));
-        }
+    private Optional<GroupLogic<?, ?>> inspect() {
+        return answer(logic -> reply(new GroupInspection(
+                logic.describe(draft.group(), draft.context()),
+                claims.describe(draft.group(), draft.memory()),
+                logic.describeWaits(draft.group(), draft.context()),
+                draft.wholeHistory(),
+                draft.group().constraints().all())));
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.ResetTopology reset) {
-            return ifStreams(() -> TopologyUpdates.reset(draft, index));
-        }
+    private Optional<GroupLogic<?, ?>> history() {
+        boolean isKnown =
+                draft.group().exists() || draft.group().history().last().isPresent();
+        return reply(isKnown ? new Response.GroupHistory(draft.wholeHistory()) : GroupValidation.notFound(draft));
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.ApproveTopology approve) {
-            return ifStreams(
-                    () -> TopologyProposals.approve(draft, index, approve.version(), StreamsGroupEpoch::raise));
+    private Optional<GroupLogic<?, ?>> setPool(OperatorCommand.SetPool set) {
+        SortedSet<String> topics = PoolOffsets.topicsOf(set.offsets());
+        if (arrival.mayWait() && !KnownTopics.of(draft).unknownAmong(topics).isEmpty()) {
+            draft.awaitTopics(index, topics);
+            return Optional.empty();
         }
+        return reply(PoolRules.set(draft, types.of(draft.group()), set));
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.ApproveDescribedTopology approve) {
-            return ifStreams(
-                    () -> DescribedVersions.approve(draft, index, approve.expected(), StreamsGroupEpoch::raise));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.RollBackTopology rollBack) {
-            return ifStreams(
-                    () -> TopologyRollbacks.rollBack(draft, index, rollBack.version(), StreamsGroupEpoch::raise));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.BalanceLoad balance) {
-            return answer(logic -> reply(LoadPlans.apply(draft, logic, balance)));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.RepairStall stall) {
-            new StallRepairs(draft).onStall(stall);
-            return reply(new Response.Done());
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(OperatorCommand.EndRepair end) {
-            new StallRepairs(draft).onOffsetChanged(end);
-            return reply(new Response.Done());
-        }
-
-        private Optional<GroupLogic<?, ?>> ifStreams(Runnable step) {
-            return draft.group().is(GroupType.STREAMS)
-                    ? ifExists(logic -> step.run())
-                    : reply(GroupValidation.notOfType(draft, GroupType.STREAMS));
-        }
+    private Optional<GroupLogic<?, ?>> ifStreams(Runnable step) {
+        return draft.group().is(GroupType.STREAMS)
+                ? ifExists(logic -> step.run())
+                : reply(GroupValidation.notOfType(draft, GroupType.STREAMS));
     }
 
     /** Offset requests are validated against the members, and then the claim admits them. */
-    private final class CommitCommands implements CommitCommand.Handler<Optional<GroupLogic<?, ?>>> {
-        @Override
-        public Optional<GroupLogic<?, ?>> on(CommitCommand.Admit admit) {
-            return ifValid(
-                    CommitValidation.validate(draft.group(), draft.memory(), admit)
-                            .or(() -> refusal(SeekValidation.validate(draft, admit))),
-                    () -> claims.admitCommit(draft, index, arrival, admit));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(CommitCommand.AdmitFetch fetch) {
-            return ifValid(
-                    refusal(CommitValidation.validate(draft.group().typed(), fetch)),
-                    () -> claims.admitFetch(draft, index));
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(CommitCommand.Settled settled) {
-            claims.onSettled(draft, index, settled);
-            settled.producer().ifPresent(producer -> ProducerFences.onCommit(draft, producer));
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<GroupLogic<?, ?>> on(CommitCommand.AdmitDelete delete) {
-            if (!draft.group().exists()) {
-                return reply(new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
-            }
-            if (draft.group().isSeeking()) {
-                // The claim would have to leave, and the seek needs it.
-                return reply(new Response.CommitRefused(GroupError.COORDINATOR_NOT_AVAILABLE, true));
-            }
-            SortedSet<String> allowed = CommitValidation.deletable(draft.group().typed(), delete.topics());
-            if (!allowed.isEmpty() && !claims.allowsOffsetDelete(draft, index, arrival, delete)) {
-                return Optional.empty();
-            }
-            PoolOffsets.onDeleted(draft, allowed::contains);
-            return reply(new Response.TopicsAllowed(allowed));
-        }
-
-        private static Optional<Response.CommitRefused> refusal(Optional<GroupError> error) {
-            return error.map(some -> new Response.CommitRefused(some, true));
-        }
-
-        /** A group that does not exist is left to the claim, whatever the error. */
-        private Optional<GroupLogic<?, ?>> ifValid(Optional<Response.CommitRefused> refusal, Runnable admit) {
-            if (refusal.isPresent() && draft.group().exists()) {
-                return reply(refusal.get());
-            }
-            admit.run();
-            return Optional.empty();
-        }
+    private Optional<GroupLogic<?, ?>> commitCommand(CommitCommand command) {
+        return switch (command) {
+            case CommitCommand.Admit admit -> admitCommit(admit);
+            case CommitCommand.AdmitFetch fetch ->
+                ifValid(
+                        refusal(CommitValidation.validate(draft.group().typed(), fetch)),
+                        () -> claims.admitFetch(draft, index));
+            case CommitCommand.Settled settled -> onSettled(settled);
+            case CommitCommand.AdmitDelete delete -> admitDelete(delete);
+        };
     }
 
-    private final class InternalCommands implements InternalCommand.Handler<Optional<GroupLogic<?, ?>>> {
-        @Override
-        public Optional<GroupLogic<?, ?>> on(InternalCommand.TimerFired fired) {
-            return switch (fired.timer().kind()) {
-                case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_EARLY_FENCE, CLAIM_SETTLE, CLAIM_WAITERS -> {
-                    claims.onTimer(draft, fired.timer().kind());
-                    yield Optional.empty();
-                }
-                case SESSION,
-                        REBALANCE,
-                        DISCONNECTS,
-                        JOIN,
-                        SYNC,
-                        PARTIAL_SYNC,
-                        INITIAL_DELAY,
-                        INTERNAL_TOPICS,
-                        PENDING_MOVES,
-                        TOPOLOGY_ROLLBACK,
-                        CONSTRAINT_END,
-                        THAW -> ifExists(logic -> logic.onTimer(draft, fired));
-                case SEEK -> ifExists(logic -> seeks(logic).onTimer());
-                case OFFSET_CHECK_RETRY, OFFSET_CHECK_TIMEOUT -> {
-                    new UsableOffsets(claims, draft).onTimer(fired.timer());
-                    yield Optional.empty();
-                }
-                case WAIT_DEADLINE -> Optional.empty();
-            };
-        }
+    private Optional<GroupLogic<?, ?>> admitCommit(CommitCommand.Admit admit) {
+        return ifValid(
+                CommitValidation.validate(draft.group(), draft.memory(), admit)
+                        .or(() -> refusal(SeekValidation.validate(draft, admit))),
+                () -> claims.admitCommit(draft, index, arrival, admit));
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(InternalCommand.MemberSilent silent) {
-            return ifExists(logic -> MemberTimers.recordRemainder(draft, silent));
-        }
+    private Optional<GroupLogic<?, ?>> onSettled(CommitCommand.Settled settled) {
+        claims.onSettled(draft, index, settled);
+        settled.producer().ifPresent(producer -> ProducerFences.onCommit(draft, producer));
+        return Optional.empty();
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(InternalCommand.MemberCommitted committed) {
-            draft.findMember(committed.memberId())
-                    .ifPresent(member -> MemberTimers.armSession(draft, member.id(), member.epoch()));
+    private Optional<GroupLogic<?, ?>> admitDelete(CommitCommand.AdmitDelete delete) {
+        if (!draft.group().exists()) {
+            return reply(new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
+        }
+        if (draft.group().isSeeking()) {
+            // The claim would have to leave, and the seek needs it.
+            return reply(new Response.CommitRefused(GroupError.COORDINATOR_NOT_AVAILABLE, true));
+        }
+        SortedSet<String> allowed = CommitValidation.deletable(draft.group().typed(), delete.topics());
+        if (!allowed.isEmpty() && !claims.allowsOffsetDelete(draft, index, arrival, delete)) {
             return Optional.empty();
         }
+        PoolOffsets.onDeleted(draft, allowed::contains);
+        return reply(new Response.TopicsAllowed(allowed));
+    }
 
-        /** The heartbeats that wait for topics are decided on together with this. */
-        @Override
-        public Optional<GroupLogic<?, ?>> on(InternalCommand.TopicsChanged changed) {
-            return ifExists(logic -> logic.onTopicsChanged(draft));
+    private static Optional<Response.CommitRefused> refusal(Optional<GroupError> error) {
+        return error.map(some -> new Response.CommitRefused(some, true));
+    }
+
+    /** A group that does not exist is left to the claim, whatever the error. */
+    private Optional<GroupLogic<?, ?>> ifValid(Optional<Response.CommitRefused> refusal, Runnable admit) {
+        if (refusal.isPresent() && draft.group().exists()) {
+            return reply(refusal.get());
         }
+        admit.run();
+        return Optional.empty();
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(InternalCommand.BrokersAnswered reported) {
-            ifExists(logic -> seeks(logic).onReport(reported));
-            new LeftoverOffsets(claims, draft).onReport(reported);
-            new UsableOffsets(claims, draft).onReport(reported);
-            if (claims.onReport(draft, reported, arrival.arrivedAtMillis())) {
-                ifExists(logic -> logic.removeAll(draft, AFTER_GAP));
+    private Optional<GroupLogic<?, ?>> internalCommand(InternalCommand command) {
+        return switch (command) {
+            case InternalCommand.TimerFired fired -> onTimer(fired);
+            case InternalCommand.MemberSilent silent -> ifExists(logic -> MemberTimers.recordRemainder(draft, silent));
+            case InternalCommand.MemberCommitted committed -> onMemberCommitted(committed);
+            // The heartbeats that wait for topics are decided on together with this.
+            case InternalCommand.TopicsChanged _ -> ifExists(logic -> logic.onTopicsChanged(draft));
+            case InternalCommand.BrokersAnswered reported -> onBrokersAnswered(reported);
+            case InternalCommand.TargetComputed computed -> ifExists(logic -> logic.onTargetComputed(draft, computed));
+            case InternalCommand.Loaded loaded -> onLoaded(loaded);
+            case InternalCommand.HistoryExpired _ -> {
+                draft.forgetHistoryIfExpired();
+                yield Optional.empty();
             }
-            return Optional.empty();
-        }
+        };
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(InternalCommand.TargetComputed computed) {
-            return ifExists(logic -> logic.onTargetComputed(draft, computed));
-        }
+    private Optional<GroupLogic<?, ?>> onTimer(InternalCommand.TimerFired fired) {
+        return switch (fired.timer().kind()) {
+            case CLAIM_HEARTBEAT, CLAIM_RETRY, CLAIM_RELEASE, CLAIM_EARLY_FENCE, CLAIM_SETTLE, CLAIM_WAITERS -> {
+                claims.onTimer(draft, fired.timer().kind());
+                yield Optional.empty();
+            }
+            case SESSION,
+                    REBALANCE,
+                    DISCONNECTS,
+                    JOIN,
+                    SYNC,
+                    PARTIAL_SYNC,
+                    INITIAL_DELAY,
+                    INTERNAL_TOPICS,
+                    PENDING_MOVES,
+                    TOPOLOGY_ROLLBACK,
+                    CONSTRAINT_END,
+                    THAW -> ifExists(logic -> logic.onTimer(draft, fired));
+            case SEEK -> ifExists(logic -> seeks(logic).onTimer());
+            case OFFSET_CHECK_RETRY, OFFSET_CHECK_TIMEOUT -> {
+                new UsableOffsets(claims, draft).onTimer(fired.timer());
+                yield Optional.empty();
+            }
+            case WAIT_DEADLINE -> Optional.empty();
+        };
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(InternalCommand.Loaded loaded) {
-            claims.onLoaded(draft, loaded);
-            return ifExists(logic -> {
-                logic.onLoaded(draft);
-                seeks(logic).onLoaded();
-            });
-        }
+    private Optional<GroupLogic<?, ?>> onMemberCommitted(InternalCommand.MemberCommitted committed) {
+        draft.findMember(committed.memberId())
+                .ifPresent(member -> MemberTimers.armSession(draft, member.id(), member.epoch()));
+        return Optional.empty();
+    }
 
-        @Override
-        public Optional<GroupLogic<?, ?>> on(InternalCommand.HistoryExpired expired) {
-            draft.forgetHistoryIfExpired();
-            return Optional.empty();
+    private Optional<GroupLogic<?, ?>> onBrokersAnswered(InternalCommand.BrokersAnswered reported) {
+        ifExists(logic -> seeks(logic).onReport(reported));
+        new LeftoverOffsets(claims, draft).onReport(reported);
+        new UsableOffsets(claims, draft).onReport(reported);
+        if (claims.onReport(draft, reported, arrival.arrivedAtMillis())) {
+            ifExists(logic -> logic.removeAll(draft, AFTER_GAP));
         }
+        return Optional.empty();
+    }
+
+    private Optional<GroupLogic<?, ?>> onLoaded(InternalCommand.Loaded loaded) {
+        claims.onLoaded(draft, loaded);
+        return ifExists(logic -> {
+            logic.onLoaded(draft);
+            seeks(logic).onLoaded();
+        });
     }
 
     private SeekLogic seeks(GroupLogic<?, ?> logic) {
@@ -480,6 +370,11 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
     private Optional<GroupLogic<?, ?>> reply(Response response) {
         draft.reply(index, response);
         return Optional.empty();
+    }
+
+    private Optional<GroupLogic<?, ?>> done(Runnable step) {
+        step.run();
+        return reply(new Response.Done());
     }
 
     private Optional<GroupLogic<?, ?>> ifExists(Consumer<GroupLogic<?, ?>> step) {

@@ -150,8 +150,8 @@ public final class GroupEngine {
             Arrival arrival = arrivals.get(index);
             if (readsFinalState(arrival.command()) == reading && !refuseIfLate(draft, index, arrival)) {
                 int place = index;
-                arrival.command()
-                        .accept(new Dispatch(types, claims, draft, index, arrival))
+                new Dispatch(types, claims, draft, index, arrival)
+                        .run()
                         .ifPresent(logic -> accepted.computeIfAbsent(logic.type(), type -> new TreeMap<>())
                                 .put(place, arrival));
             }

@@ -15,34 +15,30 @@ final class ClassicCodec {
     static Wire.ClassicCommand encode(ClassicCommand command) {
         Wire.ClassicCommand.Builder message = Wire.ClassicCommand.newBuilder().setMemberId(command.memberId());
         Optional.ofNullable(command.sender().instanceId()).ifPresent(message::setInstanceId);
-        return command.accept(new KindEncoder(message)).build();
+        switch (command) {
+            case ClassicCommand.Heartbeat heartbeat -> message.setHeartbeat(heartbeat.generation());
+            case ClassicCommand.Join join -> message.setJoin(encodeJoin(join));
+            case ClassicCommand.Sync sync -> message.setSync(encodeSync(sync));
+        }
+        return message.build();
     }
 
-    private record KindEncoder(Wire.ClassicCommand.Builder message)
-            implements ClassicCommand.Handler<Wire.ClassicCommand.Builder> {
-        @Override
-        public Wire.ClassicCommand.Builder on(ClassicCommand.Join join) {
-            return message.setJoin(Wire.ClassicCommand.Join.newBuilder()
-                    .setIsNew(join.isNew())
-                    .setLearnsId(join.learnsId())
-                    .setClient(ValueCodec.encode(join.client()))
-                    .setProtocolType(join.protocolType())
-                    .setSubscription(encode(join.subscription())));
-        }
+    private static Wire.ClassicCommand.Join encodeJoin(ClassicCommand.Join join) {
+        return Wire.ClassicCommand.Join.newBuilder()
+                .setIsNew(join.isNew())
+                .setLearnsId(join.learnsId())
+                .setClient(ValueCodec.encode(join.client()))
+                .setProtocolType(join.protocolType())
+                .setSubscription(encode(join.subscription()))
+                .build();
+    }
 
-        @Override
-        public Wire.ClassicCommand.Builder on(ClassicCommand.Sync sync) {
-            Wire.ClassicCommand.Sync.Builder part =
-                    Wire.ClassicCommand.Sync.newBuilder().setGeneration(sync.generation());
-            Optional.ofNullable(sync.protocolType()).ifPresent(part::setProtocolType);
-            Optional.ofNullable(sync.protocolName()).ifPresent(part::setProtocolName);
-            return message.setSync(part);
-        }
-
-        @Override
-        public Wire.ClassicCommand.Builder on(ClassicCommand.Heartbeat heartbeat) {
-            return message.setHeartbeat(heartbeat.generation());
-        }
+    private static Wire.ClassicCommand.Sync encodeSync(ClassicCommand.Sync sync) {
+        Wire.ClassicCommand.Sync.Builder message =
+                Wire.ClassicCommand.Sync.newBuilder().setGeneration(sync.generation());
+        Optional.ofNullable(sync.protocolType()).ifPresent(message::setProtocolType);
+        Optional.ofNullable(sync.protocolName()).ifPresent(message::setProtocolName);
+        return message.build();
     }
 
     static ClassicCommand decode(String groupId, Wire.ClassicCommand message) {

@@ -31,7 +31,7 @@ public final class CommandCodec {
                 && !request.connection().equals(Connection.UNKNOWN)) {
             message.setConnection(encode(request.connection()));
         }
-        return command.accept(new CommandEncoder(message)).build();
+        return CommandEncoder.encode(command, message).build();
     }
 
     /** Decodes a command; throws {@link InvalidFrameException} for an unknown kind. */

@@ -22,183 +22,91 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Encodes the fields of a command other than its group id. */
-record CommandEncoder(Wire.Command.Builder message)
-        implements Command.Handler<Wire.Command.Builder>,
-                ConsumerCommand.Handler<Wire.Command.Builder>,
-                StreamsCommand.Handler<Wire.Command.Builder>,
-                GroupCommand.Handler<Wire.Command.Builder>,
-                CommitCommand.Handler<Wire.Command.Builder> {
+final class CommandEncoder {
     private static final Wire.Nothing NOTHING = Wire.Nothing.getDefaultInstance();
 
-    @Override
-    public Wire.Command.Builder on(ConsumerCommand command) {
-        return command.accept((ConsumerCommand.Handler<Wire.Command.Builder>) this);
+    private CommandEncoder() {}
+
+    static Wire.Command.Builder encode(Command command, Wire.Command.Builder message) {
+        return switch (command) {
+            case ConsumerHeartbeat heartbeat -> message.setConsumerHeartbeat(HeartbeatCodec.encode(heartbeat));
+            case StreamsHeartbeat heartbeat -> message.setStreamsHeartbeat(HeartbeatCodec.encode(heartbeat));
+            case ClassicCommand classic -> message.setClassic(ClassicCodec.encode(classic));
+            case CommitCommand.Admit admit -> message.setAdmitCommit(encode(admit));
+            case CommitCommand.Settled settled -> message.setCommitSettled(encode(settled));
+            case CommitCommand.AdmitFetch fetch ->
+                message.setAdmitFetch(Wire.AdmitFetch.newBuilder()
+                        .setMemberId(fetch.memberId())
+                        .setMemberEpoch(fetch.memberEpoch()));
+            case CommitCommand.AdmitDelete delete ->
+                message.setAdmitDelete(Wire.AdmitDelete.newBuilder()
+                        .setAdmissionId(delete.admissionId())
+                        .addAllTopics(new TreeSet<>(delete.topics())));
+            case ConsumerCommand.PatternsResolved found -> message.setPatternsResolved(encodeMatches(found.topics()));
+            case StreamsCommand.AbandonedTopicsCounted counted ->
+                message.setAbandonedTopicsCounted(Wire.AbandonedTopicsCounted.newBuilder()
+                        .addAllTopics(counted.topics())
+                        .setRecords(counted.records()));
+            case StreamsCommand.UnreadRecordsCounted counted -> message.setUnreadRecordsCounted(encode(counted));
+            case StreamsCommand.UpdateTopologyDescription update ->
+                message.setUpdateTopologyDescription(encode(update));
+            case StreamsCommand.InternalTopicsReported report -> message.setInternalTopicsReported(encode(report));
+            case StreamsCommand.SourcePatternsResolved found ->
+                message.setSourcePatternsResolved(encodeMatches(found.topics()));
+            case StreamsCommand.EndOffsetsRead read -> message.setEndOffsetsRead(encode(read));
+            case GroupCommand.Describe describe -> message.setDescribe(NameCodec.encode(describe.type()));
+            case GroupCommand.Delete _ -> message.setDelete(NOTHING);
+            case GroupCommand.Release _ -> message.setRelease(NOTHING);
+            case GroupCommand.RemoveMembers remove -> message.setRemoveMembers(encode(remove));
+            case GroupCommand.ShortenSession shorten -> message.setShortenSession(shorten.memberId());
+            case GroupCommand.ConnectionClosed closed -> message.setConnectionClosed(closed.memberId());
+            case GroupCommand.RenewSessions _ -> message.setRenewSessions(NOTHING);
+            case GroupCommand.OffsetsReset reset -> message.setOffsetsReset(encode(reset));
+            case GroupCommand.AlterConfigs alter -> message.setAlterConfigs(encode(alter));
+            case GroupCommand.DescribeConfigs _ -> message.setDescribeConfigs(NOTHING);
+            case OperatorCommand _, InternalCommand _ ->
+                throw new IllegalArgumentException("does not travel: " + command);
+        };
     }
 
-    @Override
-    public Wire.Command.Builder on(StreamsCommand command) {
-        return command.accept((StreamsCommand.Handler<Wire.Command.Builder>) this);
+    private static Wire.UnreadRecordsCounted encode(StreamsCommand.UnreadRecordsCounted counted) {
+        return Wire.UnreadRecordsCounted.newBuilder()
+                .setVersion(counted.version())
+                .setHistorySequence(counted.historySequence())
+                .setFacts(TopologyCodec.encodeFacts(counted.facts()))
+                .setRecords(counted.records())
+                .build();
     }
 
-    @Override
-    public Wire.Command.Builder on(GroupCommand command) {
-        return command.accept((GroupCommand.Handler<Wire.Command.Builder>) this);
+    private static Wire.UpdateTopologyDescription encode(StreamsCommand.UpdateTopologyDescription update) {
+        return Wire.UpdateTopologyDescription.newBuilder()
+                .setMemberId(update.memberId())
+                .setTopologyEpoch(update.topologyEpoch())
+                .setDescription(ValueCodec.encode(update.description()))
+                .build();
     }
 
-    @Override
-    public Wire.Command.Builder on(CommitCommand command) {
-        return command.accept((CommitCommand.Handler<Wire.Command.Builder>) this);
+    private static Wire.InternalTopicsReported encode(StreamsCommand.InternalTopicsReported report) {
+        return Wire.InternalTopicsReported.newBuilder()
+                .addAllFailures(ValueCodec.encodeEntries(report.failures()))
+                .addAllDenied(report.denied())
+                .build();
     }
 
-    @Override
-    public Wire.Command.Builder on(OperatorCommand command) {
-        throw new IllegalArgumentException("does not travel: " + command);
+    private static Wire.OffsetsReset encode(GroupCommand.OffsetsReset reset) {
+        return Wire.OffsetsReset.newBuilder()
+                .setSetBy(reset.setBy())
+                .addAllMoves(SeekCodec.encodeMoves(reset.moves()))
+                .setUnlisted(reset.unlisted())
+                .build();
     }
 
-    @Override
-    public Wire.Command.Builder on(InternalCommand command) {
-        throw new IllegalArgumentException("does not travel: " + command);
-    }
-
-    @Override
-    public Wire.Command.Builder on(ConsumerHeartbeat command) {
-        return message.setConsumerHeartbeat(HeartbeatCodec.encode(command));
-    }
-
-    @Override
-    public Wire.Command.Builder on(ClassicCommand command) {
-        return message.setClassic(ClassicCodec.encode(command));
-    }
-
-    @Override
-    public Wire.Command.Builder on(ConsumerCommand.PatternsResolved command) {
-        return message.setPatternsResolved(encodeMatches(command.topics()));
-    }
-
-    @Override
-    public Wire.Command.Builder on(StreamsHeartbeat command) {
-        return message.setStreamsHeartbeat(HeartbeatCodec.encode(command));
-    }
-
-    @Override
-    public Wire.Command.Builder on(StreamsCommand.AbandonedTopicsCounted command) {
-        return message.setAbandonedTopicsCounted(Wire.AbandonedTopicsCounted.newBuilder()
-                .addAllTopics(command.topics())
-                .setRecords(command.records()));
-    }
-
-    @Override
-    public Wire.Command.Builder on(StreamsCommand.UnreadRecordsCounted command) {
-        return message.setUnreadRecordsCounted(Wire.UnreadRecordsCounted.newBuilder()
-                .setVersion(command.version())
-                .setHistorySequence(command.historySequence())
-                .setFacts(TopologyCodec.encodeFacts(command.facts()))
-                .setRecords(command.records()));
-    }
-
-    @Override
-    public Wire.Command.Builder on(StreamsCommand.UpdateTopologyDescription command) {
-        return message.setUpdateTopologyDescription(Wire.UpdateTopologyDescription.newBuilder()
-                .setMemberId(command.memberId())
-                .setTopologyEpoch(command.topologyEpoch())
-                .setDescription(ValueCodec.encode(command.description())));
-    }
-
-    @Override
-    public Wire.Command.Builder on(StreamsCommand.InternalTopicsReported command) {
-        return message.setInternalTopicsReported(Wire.InternalTopicsReported.newBuilder()
-                .addAllFailures(ValueCodec.encodeEntries(command.failures()))
-                .addAllDenied(command.denied()));
-    }
-
-    @Override
-    public Wire.Command.Builder on(StreamsCommand.SourcePatternsResolved command) {
-        return message.setSourcePatternsResolved(encodeMatches(command.topics()));
-    }
-
-    @Override
-    public Wire.Command.Builder on(StreamsCommand.EndOffsetsRead command) {
-        return message.setEndOffsetsRead(encode(command));
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.Describe command) {
-        return message.setDescribe(NameCodec.encode(command.type()));
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.Delete command) {
-        return message.setDelete(NOTHING);
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.Release command) {
-        return message.setRelease(NOTHING);
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.RemoveMembers command) {
-        return message.setRemoveMembers(encode(command));
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.ShortenSession command) {
-        return message.setShortenSession(command.memberId());
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.ConnectionClosed command) {
-        return message.setConnectionClosed(command.memberId());
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.RenewSessions command) {
-        return message.setRenewSessions(Wire.Nothing.getDefaultInstance());
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.OffsetsReset command) {
-        return message.setOffsetsReset(Wire.OffsetsReset.newBuilder()
-                .setSetBy(command.setBy())
-                .addAllMoves(SeekCodec.encodeMoves(command.moves()))
-                .setUnlisted(command.unlisted()));
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.AlterConfigs command) {
-        return message.setAlterConfigs(encode(command));
-    }
-
-    @Override
-    public Wire.Command.Builder on(GroupCommand.DescribeConfigs command) {
-        return message.setDescribeConfigs(NOTHING);
-    }
-
-    @Override
-    public Wire.Command.Builder on(CommitCommand.Admit command) {
-        return message.setAdmitCommit(encode(command));
-    }
-
-    @Override
-    public Wire.Command.Builder on(CommitCommand.Settled command) {
-        Wire.CommitSettled.Builder settled = Wire.CommitSettled.newBuilder()
-                .setAdmissionId(command.admissionId())
-                .setClaimRefused(command.claimRefused());
-        command.producer().map(OperationCodec::encode).ifPresent(settled::setProducer);
-        return message.setCommitSettled(settled);
-    }
-
-    @Override
-    public Wire.Command.Builder on(CommitCommand.AdmitFetch command) {
-        return message.setAdmitFetch(
-                Wire.AdmitFetch.newBuilder().setMemberId(command.memberId()).setMemberEpoch(command.memberEpoch()));
-    }
-
-    @Override
-    public Wire.Command.Builder on(CommitCommand.AdmitDelete command) {
-        return message.setAdmitDelete(Wire.AdmitDelete.newBuilder()
-                .setAdmissionId(command.admissionId())
-                .addAllTopics(new TreeSet<>(command.topics())));
+    private static Wire.CommitSettled encode(CommitCommand.Settled settled) {
+        Wire.CommitSettled.Builder part = Wire.CommitSettled.newBuilder()
+                .setAdmissionId(settled.admissionId())
+                .setClaimRefused(settled.claimRefused());
+        settled.producer().map(OperationCodec::encode).ifPresent(part::setProducer);
+        return part.build();
     }
 
     private static Wire.RemoveMembers encode(GroupCommand.RemoveMembers remove) {

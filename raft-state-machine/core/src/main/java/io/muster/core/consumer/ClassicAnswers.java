@@ -32,25 +32,25 @@ import java.util.UUID;
  * @param index the arrival's place in the decision
  * @param fired the timers that the decision handles
  */
-record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arrival arrival, Set<TimerKey> fired)
-        implements ClassicCommand.Handler<Optional<Response>> {
+record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arrival arrival, Set<TimerKey> fired) {
     /** The clients' default heartbeat interval. A member that takes longer to give its partitions up is probably busy. */
     private static final int PARTIAL_SYNC_MILLIS = 3_000;
 
     /** Replies, or leaves the request to wait for a partition that is about to be free. */
     void answer(ClassicCommand command) {
-        Optional<Response> response = draft.group()
-                        .typed()
-                        .find(command.memberId())
-                        .filter(GroupMember::isClassic)
-                        .isEmpty()
-                ? Optional.of(GroupValidation.unknownMember(draft, command.memberId()))
-                : command.accept(this);
+        if (draft.findMember(command.memberId()).filter(GroupMember::isClassic).isEmpty()) {
+            draft.reply(index, GroupValidation.unknownMember(draft, command.memberId()));
+            return;
+        }
+        Optional<Response> response = switch (command) {
+            case ClassicCommand.Heartbeat heartbeat -> answerHeartbeat(heartbeat);
+            case ClassicCommand.Join join -> answerJoin(join);
+            case ClassicCommand.Sync sync -> answerSync(sync);
+        };
         response.ifPresentOrElse(answer -> draft.reply(index, answer), () -> draft.await(index));
     }
 
-    @Override
-    public Optional<Response> on(ClassicCommand.Join join) {
+    private Optional<Response> answerJoin(ClassicCommand.Join join) {
         ConsumerMember member = member(join);
         Partitions<UUID> owned = owned(join.subscription().owned(), member);
         if (Downgrade.isUnderWay(draft) && owned.intersect(member.held()).isEmpty()) {
@@ -92,8 +92,7 @@ record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arr
         return owned.plus(member.held().filter((topic, partition) -> !names.containsKey(topic)));
     }
 
-    @Override
-    public Optional<Response> on(ClassicCommand.Sync sync) {
+    private Optional<Response> answerSync(ClassicCommand.Sync sync) {
         ConsumerMember member = member(sync);
         ClassicLeaders.setSynced(draft, member, true);
         if ((Downgrade.isUnderWay(draft) || hasSurplus(member))
@@ -123,8 +122,7 @@ record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arr
                 Partitions.copyOf(byName), member.classic().version()));
     }
 
-    @Override
-    public Optional<Response> on(ClassicCommand.Heartbeat heartbeat) {
+    private Optional<Response> answerHeartbeat(ClassicCommand.Heartbeat heartbeat) {
         ConsumerMember member = member(heartbeat);
         if (Downgrade.isUnderWay(draft) || member.current().isRevoking()) {
             return Optional.of(toRejoin(member));

@@ -51,7 +51,7 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
             // Any client may start an empty group. One that the brokers would keep out of a running group must not
             // disturb it.
             (group.isEmpty() ? checkAssignor(draft, command) : Optional.<Response.Refused>empty())
-                    .or(() -> command.accept(new ClassicValidation(draft)))
+                    .or(() -> new ClassicValidation(draft).refusal(command))
                     .or(() -> limitRefusal(draft, command))
                     .or(() -> checkAssignor(draft, command))
                     .ifPresentOrElse(
@@ -90,11 +90,13 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
     private void take(GroupDraft draft, int index, Arrival arrival, ClassicCommand command) {
         Optional<GroupMember> known = draft.group().typed().find(command.memberId());
         known.ifPresent(member -> MemberTimers.armSession(draft, member.id(), member.epoch()));
-        if (command instanceof ClassicCommand.Sync) {
-            draft.cancel(new TimerKey(TimerKey.Kind.SYNC, command.memberId()));
-        } else if (command instanceof ClassicCommand.Join join) {
-            known.ifPresent(member -> draft.cancel(new TimerKey(TimerKey.Kind.JOIN, member.id())));
-            join(draft, index, arrival, join, known.isPresent());
+        switch (command) {
+            case ClassicCommand.Heartbeat _ -> {}
+            case ClassicCommand.Sync _ -> draft.cancel(new TimerKey(TimerKey.Kind.SYNC, command.memberId()));
+            case ClassicCommand.Join join -> {
+                known.ifPresent(member -> draft.cancel(new TimerKey(TimerKey.Kind.JOIN, member.id())));
+                join(draft, index, arrival, join, known.isPresent());
+            }
         }
     }
 

@@ -19,9 +19,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Validates requests of the classic protocol against a group that exists, in the same order as Kafka. */
-record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Optional<Refused>> {
-    @Override
-    public Optional<Refused> on(ClassicCommand.Join join) {
+record ClassicValidation(GroupDraft draft) {
+    Optional<Refused> refusal(ClassicCommand command) {
+        return switch (command) {
+            case ClassicCommand.Heartbeat heartbeat ->
+                classicMemberRefusal(heartbeat).or(() -> generationRefusal(heartbeat, heartbeat.generation()));
+            case ClassicCommand.Join join -> joinRefusal(join);
+            case ClassicCommand.Sync sync ->
+                classicMemberRefusal(sync)
+                        .or(() -> generationRefusal(sync, sync.generation()))
+                        .or(() -> protocolRefusal(sync));
+        };
+    }
+
+    private Optional<Refused> joinRefusal(ClassicCommand.Join join) {
         if (Downgrade.isUnderWay(draft)) {
             return join.isNew() ? Optional.empty() : classicMemberRefusal(join).or(() -> oldPositionsRefusal(join));
         }
@@ -30,18 +41,6 @@ record ClassicValidation(GroupDraft draft) implements ClassicCommand.Handler<Opt
                 .or(() -> protocolRefusal(join))
                 .or(() -> identityRefusal(join))
                 .or(() -> oldPositionsRefusal(join));
-    }
-
-    @Override
-    public Optional<Refused> on(ClassicCommand.Sync sync) {
-        return classicMemberRefusal(sync)
-                .or(() -> generationRefusal(sync, sync.generation()))
-                .or(() -> protocolRefusal(sync));
-    }
-
-    @Override
-    public Optional<Refused> on(ClassicCommand.Heartbeat heartbeat) {
-        return classicMemberRefusal(heartbeat).or(() -> generationRefusal(heartbeat, heartbeat.generation()));
     }
 
     private Optional<Refused> groupRefusal() {

@@ -51,25 +51,13 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
 
     @Override
     public void accept(GroupDraft draft, int index, Arrival arrival, ConsumerCommand command) {
-        command.accept(new ConsumerCommand.Handler<GroupDraft>() {
-            @Override
-            public GroupDraft on(ConsumerHeartbeat heartbeat) {
+        switch (command) {
+            case ConsumerHeartbeat heartbeat ->
                 membership.accept(draft, index, arrival, identified(heartbeat, arrival));
-                return draft;
-            }
-
-            @Override
-            public GroupDraft on(ClassicCommand classic) {
-                classicMembership.accept(draft, index, arrival, classic);
-                return draft;
-            }
-
-            @Override
-            public GroupDraft on(ConsumerCommand.PatternsResolved found) {
+            case ClassicCommand classic -> classicMembership.accept(draft, index, arrival, classic);
+            case ConsumerCommand.PatternsResolved found ->
                 PatternSubscriptions.onResolved(draft, index, arrival.mayWait(), found);
-                return draft;
-            }
-        });
+        }
     }
 
     /** While classic members are being removed from the brokers, one that left here might stay there. */

@@ -15,15 +15,6 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
     /** A member id that no group has. */
     String PROBE_MEMBER_ID = "?";
 
-    /** One method per kind, so that an unhandled kind is a compile error. */
-    interface Handler<T> {
-        T on(Join join);
-
-        T on(Sync sync);
-
-        T on(Heartbeat heartbeat);
-    }
-
     /** @param instanceId null unless the member is static */
     record Sender(String groupId, String memberId, @Nullable String instanceId, Connection connection) {
         /** A sender as its request names it. */
@@ -37,14 +28,6 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
     }
 
     Sender sender();
-
-    /** Calls the handler's method for this command. */
-    <T> T accept(Handler<T> handler);
-
-    @Override
-    default <T> T accept(ConsumerCommand.Handler<T> handler) {
-        return handler.on(this);
-    }
 
     @Override
     default String groupId() {
@@ -83,11 +66,6 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
         public Join withConnection(Connection current) {
             return new Join(sender.on(current), isNew, learnsId, client, protocolType, subscription);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** SyncGroup; answered with {@link Response.ClassicSynced}. Versions before 5 name no protocol. */
@@ -99,11 +77,6 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
         @Override
         public Sync withConnection(Connection current) {
             return new Sync(sender.on(current), generation, protocolType, protocolName);
-        }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
         }
     }
 
@@ -121,11 +94,6 @@ public sealed interface ClassicCommand extends ConsumerCommand, MemberRequest {
         @Override
         public Heartbeat withConnection(Connection current) {
             return new Heartbeat(sender.on(current), generation);
-        }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
         }
     }
 }

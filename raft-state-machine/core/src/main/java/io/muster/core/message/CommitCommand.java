@@ -7,25 +7,6 @@ import java.util.Set;
 
 /** What an offset request of an owned group needs from its coordinator before it goes upstream under the claim. */
 public sealed interface CommitCommand extends Command {
-    /** One method per kind, so that an unhandled kind is a compile error. */
-    interface Handler<T> {
-        T on(Admit command);
-
-        T on(Settled command);
-
-        T on(AdmitFetch command);
-
-        T on(AdmitDelete command);
-    }
-
-    /** Calls the handler's method for this command. */
-    <T> T accept(Handler<T> handler);
-
-    @Override
-    default <T> T accept(Command.Handler<T> handler) {
-        return handler.on(this);
-    }
-
     /**
      * Asks to admit a commit; answered with {@link Response.CommitAdmitted} or {@link Response.CommitRefused}.
      *
@@ -96,11 +77,6 @@ public sealed interface CommitCommand extends Command {
         public int memberEpoch() {
             return committer.memberEpoch();
         }
-
-        @Override
-        public <T> T accept(CommitCommand.Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /**
@@ -144,20 +120,10 @@ public sealed interface CommitCommand extends Command {
         public Settled(String groupId, String admissionId, boolean claimRefused) {
             this(groupId, admissionId, claimRefused, Optional.empty());
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** Asks whether a member may fetch offsets; answered with {@link Response.Done} or {@link Response.CommitRefused}. */
-    record AdmitFetch(String groupId, String memberId, int memberEpoch) implements CommitCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record AdmitFetch(String groupId, String memberId, int memberEpoch) implements CommitCommand {}
 
     /**
      * Asks which of the topics' offsets may be deleted (OffsetDelete): answered with {@link Response.TopicsAllowed} once the
@@ -168,11 +134,6 @@ public sealed interface CommitCommand extends Command {
     record AdmitDelete(String groupId, String admissionId, Set<String> topics) implements CommitCommand {
         public AdmitDelete {
             topics = SafeCopies.setOf(topics);
-        }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
         }
     }
 }

@@ -37,11 +37,6 @@ public record ConsumerHeartbeat(
     }
 
     @Override
-    public <T> T accept(ConsumerCommand.Handler<T> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public GroupType groupType() {
         return GroupType.CONSUMER;
     }

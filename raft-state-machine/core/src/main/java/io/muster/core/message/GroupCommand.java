@@ -8,63 +8,17 @@ import java.util.SortedMap;
 
 /** What a gateway asks of a group of any type, apart from heartbeats and offset requests. Operators send some of these too. */
 public sealed interface GroupCommand extends Command {
-    /** One method per kind, so that an unhandled kind is a compile error. */
-    interface Handler<T> {
-        T on(Describe command);
-
-        T on(Delete command);
-
-        T on(Release command);
-
-        T on(RemoveMembers command);
-
-        T on(ShortenSession command);
-
-        T on(ConnectionClosed command);
-
-        T on(RenewSessions command);
-
-        T on(OffsetsReset command);
-
-        T on(AlterConfigs command);
-
-        T on(DescribeConfigs command);
-    }
-
-    /** Calls the handler's method for this command. */
-    <T> T accept(Handler<T> handler);
-
-    @Override
-    default <T> T accept(Command.Handler<T> handler) {
-        return handler.on(this);
-    }
-
     /** Describes the group if it is of this type; answered with {@link GroupDescription}. */
-    record Describe(String groupId, GroupType type) implements GroupCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record Describe(String groupId, GroupType type) implements GroupCommand {}
 
     /** Deletes an empty group; NON_EMPTY_GROUP otherwise. The claim leaves first. */
-    record Delete(String groupId) implements GroupCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record Delete(String groupId) implements GroupCommand {}
 
     /**
      * Gives the group back to the brokers: the claim leaves and Muster forgets the group. Refused while it has members, unless all are classic: then the
      * answer says that their downgrade has begun.
      */
-    record Release(String groupId) implements GroupCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record Release(String groupId) implements GroupCommand {}
 
     /**
      * Removes members, for LeaveGroup on a consumer group or for an operator. Answered with one result per member.
@@ -91,11 +45,6 @@ public sealed interface GroupCommand extends Command {
         public RemoveMembers withConnection(Connection current) {
             return new RemoveMembers(groupId, members, byOperator, pollTimedOut, current);
         }
-
-        @Override
-        public <T> T accept(GroupCommand.Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /**
@@ -111,11 +60,6 @@ public sealed interface GroupCommand extends Command {
         @Override
         public ShortenSession withConnection(Connection current) {
             return new ShortenSession(groupId, memberId, current);
-        }
-
-        @Override
-        public <T> T accept(GroupCommand.Handler<T> handler) {
-            return handler.on(this);
         }
     }
 
@@ -134,23 +78,13 @@ public sealed interface GroupCommand extends Command {
         public ConnectionClosed withConnection(Connection current) {
             return new ConnectionClosed(groupId, memberId, current);
         }
-
-        @Override
-        public <T> T accept(GroupCommand.Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /**
      * A gateway is about to tell a client that the group has no coordinator, so its members may send no heartbeat (ADR 11). All their sessions
      * begin anew.
      */
-    record RenewSessions(String groupId) implements GroupCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record RenewSessions(String groupId) implements GroupCommand {}
 
     /**
      * The brokers have stored a tool's commit, which the history is to show. The group need not be Muster's.
@@ -160,11 +94,6 @@ public sealed interface GroupCommand extends Command {
     record OffsetsReset(String groupId, String setBy, List<OffsetMove> moves, int unlisted) implements GroupCommand {
         public OffsetsReset {
             moves = List.copyOf(moves);
-        }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
         }
     }
 
@@ -179,18 +108,8 @@ public sealed interface GroupCommand extends Command {
 
     /** Sets (value present) or removes (empty) group configs; outlives the group. */
     record AlterConfigs(String groupId, SortedMap<String, Optional<String>> changes, boolean validateOnly)
-            implements GroupCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+            implements GroupCommand {}
 
     /** Answered with the group's own configs, {@link Response.Configs}. */
-    record DescribeConfigs(String groupId) implements GroupCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record DescribeConfigs(String groupId) implements GroupCommand {}
 }

@@ -6,72 +6,25 @@ import java.util.Optional;
 
 /** Commands that Muster generates itself: timers, topic changes and the outcomes of effects. */
 public sealed interface InternalCommand extends Command {
-    /** One method per kind, so that an unhandled kind is a compile error. */
-    interface Handler<T> {
-        T on(TimerFired command);
-
-        T on(MemberSilent command);
-
-        T on(MemberCommitted command);
-
-        T on(TopicsChanged command);
-
-        T on(BrokersAnswered command);
-
-        T on(TargetComputed command);
-
-        T on(HistoryExpired command);
-
-        T on(Loaded command);
-    }
-
-    /** Calls the handler's method for this command. */
-    <T> T accept(Handler<T> handler);
-
-    @Override
-    default <T> T accept(Command.Handler<T> handler) {
-        return handler.on(this);
-    }
-
     /**
      * A timer fired.
      *
      * @param epoch the epoch that the timer was armed with; stale timers are ignored by the logic that armed them
      */
-    record TimerFired(String groupId, TimerKey timer, int epoch) implements InternalCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record TimerFired(String groupId, TimerKey timer, int epoch) implements InternalCommand {}
 
     /**
      * A member's session timer has run down by a third, or by two.
      *
      * @param leftMillis until the timer fires; above 0
      */
-    record MemberSilent(String groupId, String memberId, long leftMillis) implements InternalCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record MemberSilent(String groupId, String memberId, long leftMillis) implements InternalCommand {}
 
     /** A classic member that the log has as silent has committed, which counts as a heartbeat. */
-    record MemberCommitted(String groupId, String memberId) implements InternalCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record MemberCommitted(String groupId, String memberId) implements InternalCommand {}
 
     /** The catalogue changed for a topic in which the group has an interest. */
-    record TopicsChanged(String groupId) implements InternalCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record TopicsChanged(String groupId) implements InternalCommand {}
 
     /**
      * The outcome of an {@link Effect.AskBrokers}.
@@ -79,12 +32,7 @@ public sealed interface InternalCommand extends Command {
      * @param operation what was asked: a report of anything but the operation under way is stale
      */
     record BrokersAnswered(String groupId, BrokerOperation operation, BrokerOutcome outcome)
-            implements InternalCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+            implements InternalCommand {}
 
     /**
      * The outcome of an {@link Effect.ComputeTarget} or an {@link Effect.RunCustomAssignor}.
@@ -102,30 +50,15 @@ public sealed interface InternalCommand extends Command {
         public static TargetComputed failed(String groupId, AssignorFailure failure) {
             return new TargetComputed(groupId, Optional.empty(), Optional.of(failure));
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /** The history of a deleted group may have passed its retention. */
-    record HistoryExpired(String groupId) implements InternalCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record HistoryExpired(String groupId) implements InternalCommand {}
 
     /**
      * The group was loaded by a new leader: arm its timers and see to its claim.
      *
      * @param claimDelayMillis how long the check of its claim waits, unless a request needs it earlier; 0 for no wait
      */
-    record Loaded(String groupId, long claimDelayMillis) implements InternalCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+    record Loaded(String groupId, long claimDelayMillis) implements InternalCommand {}
 }

@@ -17,43 +17,13 @@ public sealed interface StreamsCommand extends Command
                 StreamsCommand.InternalTopicsReported,
                 StreamsCommand.SourcePatternsResolved,
                 StreamsCommand.EndOffsetsRead {
-    /** One method per kind, so that an unhandled kind is a compile error. */
-    interface Handler<T> {
-        T on(StreamsHeartbeat heartbeat);
-
-        T on(UnreadRecordsCounted counted);
-
-        T on(AbandonedTopicsCounted counted);
-
-        T on(UpdateTopologyDescription update);
-
-        T on(InternalTopicsReported report);
-
-        T on(SourcePatternsResolved found);
-
-        T on(EndOffsetsRead read);
-    }
-
-    /** Calls the handler's method for this command. */
-    <T> T accept(Handler<T> handler);
-
-    @Override
-    default <T> T accept(Command.Handler<T> handler) {
-        return handler.on(this);
-    }
-
     /**
      * A gateway's answer to {@link BrokerQuestion.CheckTopics}, whose version and history sequence it repeats.
      *
      * @param records -1 if they could not be counted
      */
     record UnreadRecordsCounted(String groupId, int version, long historySequence, long records, TopicFacts facts)
-            implements StreamsCommand, GatewayReport {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+            implements StreamsCommand, GatewayReport {}
 
     /**
      * The unread records that a gateway found in repartition topics that have lost their last reader.
@@ -65,11 +35,6 @@ public sealed interface StreamsCommand extends Command
         public AbandonedTopicsCounted {
             topics = List.copyOf(topics);
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /**
@@ -79,12 +44,7 @@ public sealed interface StreamsCommand extends Command
      *     nothing
      */
     record UpdateTopologyDescription(String groupId, String memberId, int topologyEpoch, Bytes description)
-            implements StreamsCommand {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+            implements StreamsCommand {}
 
     /**
      * The outcome of creating internal topics.
@@ -102,11 +62,6 @@ public sealed interface StreamsCommand extends Command
         public static String describeDenied(Collection<String> topics) {
             return "Unauthorized to CREATE on topics " + String.join(", ", topics) + ".";
         }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
     }
 
     /**
@@ -115,22 +70,12 @@ public sealed interface StreamsCommand extends Command
      * @param topics the names that match, by pattern
      */
     record SourcePatternsResolved(String groupId, SortedMap<String, SortedSet<String>> topics)
-            implements StreamsCommand, GatewayReport {
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
-        }
-    }
+            implements StreamsCommand, GatewayReport {}
 
     /** The changelog end offsets that a gateway read. Unreadable partitions are omitted. */
     record EndOffsetsRead(String groupId, List<PartitionEnd> ends) implements StreamsCommand, GatewayReport {
         public EndOffsetsRead {
             ends = List.copyOf(ends);
-        }
-
-        @Override
-        public <T> T accept(Handler<T> handler) {
-            return handler.on(this);
         }
     }
 

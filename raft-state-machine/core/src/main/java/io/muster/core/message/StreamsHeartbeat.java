@@ -56,11 +56,6 @@ public record StreamsHeartbeat(
     }
 
     @Override
-    public <T> T accept(StreamsCommand.Handler<T> handler) {
-        return handler.on(this);
-    }
-
-    @Override
     public GroupType groupType() {
         return GroupType.STREAMS;
     }

@@ -62,53 +62,24 @@ public final class StreamsGroupLogic extends MemberGroupLogic<StreamsCommand, St
 
     @Override
     public void accept(GroupDraft draft, int index, Arrival arrival, StreamsCommand command) {
-        command.accept(new StreamsCommand.Handler<GroupDraft>() {
-            @Override
-            public GroupDraft on(StreamsHeartbeat heartbeat) {
-                membership.accept(draft, index, arrival, heartbeat);
-                return draft;
-            }
-
-            @Override
-            public GroupDraft on(StreamsCommand.UnreadRecordsCounted counted) {
-                TopicReports.onReport(draft, counted);
-                draft.reply(index, new Response.Done());
-                return draft;
-            }
-
-            @Override
-            public GroupDraft on(StreamsCommand.AbandonedTopicsCounted counted) {
-                LeftoverRecords.onCounted(draft, counted);
-                draft.reply(index, new Response.Done());
-                return draft;
-            }
-
-            @Override
-            public GroupDraft on(StreamsCommand.UpdateTopologyDescription update) {
-                TopologyDescriptions.store(draft, index, update);
-                return draft;
-            }
-
-            @Override
-            public GroupDraft on(StreamsCommand.InternalTopicsReported report) {
-                InternalTopics.onReport(draft, report);
-                draft.reply(index, new Response.Done());
-                return draft;
-            }
-
-            @Override
-            public GroupDraft on(StreamsCommand.SourcePatternsResolved found) {
+        switch (command) {
+            case StreamsHeartbeat heartbeat -> membership.accept(draft, index, arrival, heartbeat);
+            case StreamsCommand.UpdateTopologyDescription update -> TopologyDescriptions.store(draft, index, update);
+            case StreamsCommand.SourcePatternsResolved found ->
                 SourcePatterns.onResolved(draft, index, arrival.mayWait(), found);
-                return draft;
-            }
+            case StreamsCommand.UnreadRecordsCounted counted ->
+                done(draft, index, () -> TopicReports.onReport(draft, counted));
+            case StreamsCommand.AbandonedTopicsCounted counted ->
+                done(draft, index, () -> LeftoverRecords.onCounted(draft, counted));
+            case StreamsCommand.InternalTopicsReported report ->
+                done(draft, index, () -> InternalTopics.onReport(draft, report));
+            case StreamsCommand.EndOffsetsRead read -> done(draft, index, () -> EndOffsets.onRead(draft, read));
+        }
+    }
 
-            @Override
-            public GroupDraft on(StreamsCommand.EndOffsetsRead read) {
-                EndOffsets.onRead(draft, read);
-                draft.reply(index, new Response.Done());
-                return draft;
-            }
-        });
+    private static void done(GroupDraft draft, int index, Runnable step) {
+        step.run();
+        draft.reply(index, new Response.Done());
     }
 
     @Override
