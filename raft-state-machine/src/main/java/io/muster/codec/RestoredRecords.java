@@ -218,12 +218,10 @@ public final class RestoredRecords {
         StoreBatch withinGroup = new StoreBatch();
         GroupRecordCodec.encode(record, withinGroup);
         for (StoreBatch.Change change : withinGroup.changes()) {
-            if (change instanceof StoreBatch.Put put) {
-                batch.put(Keys.join(groupPrefix, put.key()), put.value());
-            } else if (change instanceof StoreBatch.Delete delete) {
-                batch.delete(Keys.join(groupPrefix, delete.key()));
-            } else {
-                throw new IllegalStateException(record + " deletes a prefix");
+            switch (change) {
+                case StoreBatch.Put(var key, var value) -> batch.put(Keys.join(groupPrefix, key), value);
+                case StoreBatch.Delete(var key) -> batch.delete(Keys.join(groupPrefix, key));
+                case StoreBatch.DeletePrefix _ -> throw new IllegalStateException(record + " deletes a prefix");
             }
         }
     }

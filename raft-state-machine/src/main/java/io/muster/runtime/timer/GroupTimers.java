@@ -71,14 +71,14 @@ public final class GroupTimers {
         long now = clock.monotonicMillis();
         for (TimerChange change : changes) {
             TimerId id = new TimerId(groupId, change.key());
-            if (change instanceof TimerChange.Arm arm) {
-                timers.arm(id, now, arm.delayMillis(), arm.epoch());
-            } else if (change instanceof TimerChange.ArmUnlessArmed arm) {
-                if (timers.find(id).isEmpty()) {
-                    timers.arm(id, now, arm.delayMillis(), arm.epoch());
+            switch (change) {
+                case TimerChange.Arm arm -> timers.arm(id, now, arm.delayMillis(), arm.epoch());
+                case TimerChange.ArmUnlessArmed arm -> {
+                    if (timers.find(id).isEmpty()) {
+                        timers.arm(id, now, arm.delayMillis(), arm.epoch());
+                    }
                 }
-            } else {
-                timers.cancel(id);
+                case TimerChange.Cancel _ -> timers.cancel(id);
             }
         }
     }

@@ -29,12 +29,13 @@ final class GatewayFrames {
 
     static Wire.Request encode(PendingRequest request) {
         Wire.Request.Builder message = Wire.Request.newBuilder().setCorrelationId(request.number());
-        return request.question() instanceof Question.Decide decide
-                ? message.setCommand(CommandCodec.encode(decide.toSend()))
+        return switch (request.question()) {
+            case Question.Decide decide ->
+                message.setCommand(CommandCodec.encode(decide.toSend()))
                         .setTimeoutMillis(decide.timeoutMillis())
-                        .build()
-                : message.setListShard(((Question.ListGroups) request.question()).shard())
                         .build();
+            case Question.ListGroups list -> message.setListShard(list.shard()).build();
+        };
     }
 
     /** An unknown answer from a newer node still completes the request. */

@@ -64,10 +64,9 @@ final class LocalSession implements NodeSession, AutoCloseable {
         }
         unanswered.incrementAndGet();
         Consumer<CoordinatorAnswer> onAnswer = answer -> onAnswer(request.number(), answer);
-        if (request.question() instanceof Question.Decide decide) {
-            session.submit(decide.toSend(), decide.timeoutMillis(), onAnswer);
-        } else {
-            session.listGroups(((Question.ListGroups) request.question()).shard(), onAnswer);
+        switch (request.question()) {
+            case Question.Decide decide -> session.submit(decide.toSend(), decide.timeoutMillis(), onAnswer);
+            case Question.ListGroups(int shard) -> session.listGroups(shard, onAnswer);
         }
     }
 

@@ -40,9 +40,10 @@ final class ShardRouting {
     }
 
     private int shardOf(PendingRequest request) {
-        return request.question() instanceof Question.Decide decide
-                ? shardOf(decide.command().groupId())
-                : ((Question.ListGroups) request.question()).shard();
+        return switch (request.question()) {
+            case Question.Decide decide -> shardOf(decide.command().groupId());
+            case Question.ListGroups list -> list.shard();
+        };
     }
 
     /** Whether the shard of this group has a leader to which a session is open. */

@@ -206,13 +206,12 @@ public final class VirtualBrokers {
     }
 
     private static Optional<String> failureOf(BrokerPort port) {
-        if (port instanceof BrokerPort.Failed failed) {
-            return Optional.of(failed.reason());
-        }
-        if (port instanceof BrokerPort.Blocked blocked) {
-            return Optional.of(blocked.reason());
-        }
-        return port instanceof BrokerPort.Opening opening ? opening.lastFailure() : Optional.empty();
+        return switch (port) {
+            case BrokerPort.Bound _ -> Optional.empty();
+            case BrokerPort.Opening opening -> opening.lastFailure();
+            case BrokerPort.Failed(var reason) -> Optional.of(reason);
+            case BrokerPort.Blocked(var reason) -> Optional.of(reason);
+        };
     }
 
     /** Logs a failure once, not on each retry. */

@@ -10,7 +10,6 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.LeaderMemory;
 import io.muster.core.value.claim.Claim;
-import io.muster.core.value.claim.ClaimIdentity;
 
 /** Describes the claim for clients and operators. */
 final class ClaimMessages {
@@ -78,17 +77,15 @@ final class ClaimMessages {
     }
 
     private static String state(Claim claim, ClaimProgress progress) {
-        if (claim instanceof Claim.Held held) {
-            ClaimIdentity identity = held.identity();
-            return "held as " + identity.memberId() + ", generation " + identity.generation();
-        }
-        if (claim instanceof Claim.Lost lost) {
-            return "lost: " + lost.detail() + (lost.open() ? "; members give up what they have" : "");
-        }
-        if (progress.firstJoin().servedOn().isKnown()) {
-            return "waiting: members are served, commits wait for it";
-        }
-        return progress.locked() ? "waiting: locked, not durable yet" : "none";
+        boolean isServed = progress.firstJoin().servedOn().isKnown();
+        return switch (claim) {
+            case Claim.Held held ->
+                "held as " + held.identity().memberId() + ", generation "
+                        + held.identity().generation();
+            case Claim.Lost lost -> "lost: " + lost.detail() + (lost.open() ? "; members give up what they have" : "");
+            case Claim.None _ when isServed -> "waiting: members are served, commits wait for it";
+            case Claim.None _ -> progress.locked() ? "waiting: locked, not durable yet" : "none";
+        };
     }
 
     private static String underWay(BrokerOperation operation) {
