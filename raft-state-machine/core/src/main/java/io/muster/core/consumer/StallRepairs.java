@@ -2,13 +2,13 @@ package io.muster.core.consumer;
 
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.Eligibility;
 import io.muster.core.group.LoadPlans;
 import io.muster.core.group.Steering;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.OperatorCommand.EndRepair;
 import io.muster.core.message.OperatorCommand.RepairStall;
-import io.muster.core.pool.Sides;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
@@ -25,9 +25,7 @@ import io.muster.core.value.topic.TopicInfo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * Repairs a partition that the sampler has found stalled (ADR 37). It goes back to its member, then to one other member, and then nowhere.
@@ -136,19 +134,13 @@ public record StallRepairs(GroupDraft draft) {
                 .orElse(0);
     }
 
-    /** The sound member of the owner's pool that has the fewest partitions. */
+    /** The eligible member that has the fewest partitions. */
     private Optional<ConsumerMember> otherThan(ConsumerMember owner, Partitions<String> unit, RepairStall stall) {
-        Sides sides = new Sides(group());
-        Set<String> draining = group().constraints().draining();
-        Set<String> quarantined = group().constraints().quarantined();
-        ConsumerMembers all = ConsumerGroup.of(draft).members();
+        Eligibility eligibility = new Eligibility(group(), stall.stuckMembers());
         return members().stream()
-                .filter(member -> !member.id().equals(owner.id())
-                        && sides.of(member.id()) == sides.of(owner.id())
-                        && Stream.of(draining, quarantined, stall.stuckMembers())
-                                .noneMatch(ids -> ids.contains(member.id()))
-                        && unit.byKey().keySet().stream().allMatch(topic -> all.subscribesTo(member.profile(), topic))
-                        && risk(member, Partitions.none(), stall).isEmpty())
+                .filter(member ->
+                        eligibility.mayMove(owner, member, unit.byKey().keySet()))
+                .filter(member -> risk(member, Partitions.none(), stall).isEmpty())
                 .min(Comparator.comparingInt(member -> member.target().size()));
     }
 
