@@ -2,6 +2,7 @@ package io.muster.core;
 
 import io.muster.core.GroupStory.Scene;
 import io.muster.core.collection.Partitions;
+import io.muster.core.load.Layout;
 import io.muster.core.message.Command;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
@@ -102,10 +103,33 @@ public abstract class StoryScript {
         return switch (words.get(0)) {
             case "explain", "constraints", "pools", "what-if" ->
                 views.show(words.get(0), story.snapshot(), options(words));
+            case "moves" -> moves(story.snapshot().snapshot().layout());
             case "quietly" ->
                 linesOf(step.substring("quietly ".length()), views).subList(0, 0);
             default -> text.briefLines(followUp(step(step)));
         };
+    }
+
+    /** Where the planner may move each partition or task, and what it must wait for. */
+    private static List<String> moves(Layout layout) {
+        List<String> lines = new ArrayList<>();
+        for (int unit = 0; unit < layout.units().size(); unit++) {
+            Layout.Unit own = layout.units().get(unit);
+            List<String> takers = new ArrayList<>();
+            for (int member = 0; member < layout.members().size(); member++) {
+                if (member != own.owner() && layout.mayMove(unit, member)) {
+                    takers.add(layout.members().get(member).id());
+                }
+            }
+            String owner = own.owner() == Layout.NOBODY
+                    ? "nobody"
+                    : layout.members().get(own.owner()).id();
+            lines.add(own.id().key() + ":" + own.id().number() + " from " + owner + " to " + takers);
+        }
+        if (!layout.obstacle().isEmpty()) {
+            lines.add("not while " + layout.obstacle());
+        }
+        return lines;
     }
 
     private List<Scene> step(String step) {

@@ -77,20 +77,21 @@ public final class StreamsLayout {
         List<Layout.Unit> units = tasks.units().stream()
                 .map(task -> new Layout.Unit(task.id(), partitionsOf(task.id()), task.owner(), isRead(task)))
                 .toList();
-        String noWarmUps = tasks.obstacle();
-        if (!noWarmUps.isEmpty()) {
-            // The advice can still say what moves would gain.
-            return new Layout(threads, units, Layout.Fit.ANY, noWarmUps);
-        }
-        PersistentMap<String, Partitions<String>> givenUp =
-                draft.memory().streams().progress().givenUp();
         int[] sideOf = members.stream()
                 .mapToInt(member -> eligibility.sides().of(member.id()))
                 .toArray();
+        Layout.Fit onItsSide = (unit, member) -> units.get(unit).owner() == Layout.NOBODY
+                || sideOf[units.get(unit).owner()] == sideOf[member];
+        String noWarmUps = tasks.obstacle();
+        if (!noWarmUps.isEmpty()) {
+            // The advice can still say what moves would gain.
+            return new Layout(threads, units, onItsSide, noWarmUps);
+        }
+        PersistentMap<String, Partitions<String>> givenUp =
+                draft.memory().streams().progress().givenUp();
         Layout.Fit fit = (unit, member) -> units.get(unit).owner() == member
                 || (tasks.allows(unit, member)
-                        && (units.get(unit).owner() == Layout.NOBODY
-                                || sideOf[units.get(unit).owner()] == sideOf[member])
+                        && onItsSide.allows(unit, member)
                         && !contains(
                                 givenUp.find(members.get(member).id()).orElse(Partitions.none()),
                                 units.get(unit).id()));
