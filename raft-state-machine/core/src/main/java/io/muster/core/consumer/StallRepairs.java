@@ -2,8 +2,9 @@ package io.muster.core.consumer;
 
 import io.muster.core.assignor.partition.PartitionAssignor;
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.Conflicts;
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.group.Eligibility;
-import io.muster.core.group.LoadPlans;
 import io.muster.core.group.Steering;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.CommonRecord;
@@ -60,7 +61,7 @@ public record StallRepairs(GroupDraft draft) {
                         .noneMatch(each -> each.awaitsRevocation()
                                 || (each.stage() != Stage.OVER
                                         && Math.abs(nowMillis() - each.atMillis()) < STEP_GAP_MILLIS))
-                && LoadPlans.obstacle(group()).isEmpty()
+                && Conflicts.allow(Operation.MOVE, group())
                 && Steering.refusal(draft, HOLD).isEmpty();
     }
 

@@ -1,5 +1,6 @@
 package io.muster.core.group;
 
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response.Refused;
@@ -28,27 +29,15 @@ final class ConstraintValidation {
 
     private ConstraintValidation() {}
 
-    static Optional<Refused> ofRequest(GroupDraft draft, ConstraintRequest request) {
-        return ofRequest(draft, request, draft.group().constraints().all());
-    }
-
     /** @param kept the constraints that the new one does not replace, so that a request can be repeated at a limit too */
-    private static Optional<Refused> ofRequest(GroupDraft draft, ConstraintRequest request, List<Constraint> kept) {
+    static Optional<Refused> ofRequest(ConstraintRequest request, List<Constraint> kept) {
         if (request.durationMillis() < 0 || request.durationMillis() > ConstraintRequest.MAX_MILLIS) {
             return invalid("The duration may be at most " + Durations.text(ConstraintRequest.MAX_MILLIS) + ".");
         }
         if (request.note().length() > MAX_NOTE_LENGTH) {
             return invalid("The note may have at most " + MAX_NOTE_LENGTH + " characters.");
         }
-        return ofMigration(draft.group())
-                .or(() ->
-                        ClientLimit.GROUP_CONSTRAINTS.refusal(kept.size() + 1L).flatMap(ConstraintValidation::invalid));
-    }
-
-    static Optional<Refused> ofMigration(Group group) {
-        return group.typed().migration().isUnderWay()
-                ? invalid("Group " + group.id() + " is moving between Muster and the brokers.")
-                : Optional.empty();
+        return ClientLimit.GROUP_CONSTRAINTS.refusal(kept.size() + 1L).flatMap(ConstraintValidation::invalid);
     }
 
     static Optional<Refused> ofPause(GroupDraft draft, OperatorCommand.Pause pause) {
@@ -57,7 +46,8 @@ final class ConstraintValidation {
                 .filter(other ->
                         other.kind() != Constraint.Kind.PAUSE || !other.scope().equals(pause.scope()))
                 .toList();
-        return ofRequest(draft, pause.request(), kept)
+        return Conflicts.refusal(Operation.PAUSE, group)
+                .or(() -> ofRequest(pause.request(), kept))
                 .or(() -> ofSize(kept, pause.scope().size()))
                 .or(() -> ofScope(group, pause.scope(), Set.of()));
     }
@@ -118,13 +108,11 @@ final class ConstraintValidation {
         List<Constraint> kept = group.constraints().all().stream()
                 .filter(other -> !other.withoutMembers(ids).isVoid())
                 .toList();
-        return ofRequest(draft, drain.request(), kept)
+        return Conflicts.refusal(Operation.DRAIN, group)
+                .or(() -> ofRequest(drain.request(), kept))
                 .or(() -> drain.members().isEmpty() ? invalid("Name a member or a host.") : Optional.empty())
                 .or(() -> ofSelection(group, drain.members(), found))
-                .or(() -> ClientLimit.DRAIN_MEMBERS.refusal(found.size()).flatMap(ConstraintValidation::invalid))
-                .or(() -> group.freeze().isFrozen()
-                        ? invalid("Group " + group.id() + " is frozen, so no work may move. Thaw it first.")
-                        : Optional.empty());
+                .or(() -> ClientLimit.DRAIN_MEMBERS.refusal(found.size()).flatMap(ConstraintValidation::invalid));
     }
 
     /** A name may stand for the threads of one process, or for the consumers of one host. */

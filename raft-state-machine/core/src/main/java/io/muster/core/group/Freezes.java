@@ -1,5 +1,6 @@
 package io.muster.core.group;
 
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.group.MemberRemoval.EpochRaise;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.CommonRecord;
@@ -7,6 +8,7 @@ import io.muster.core.message.InternalCommand.TimerFired;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
+import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.value.Durations;
@@ -59,24 +61,12 @@ public final class Freezes {
             return Refused.because(
                     GroupError.INVALID_REQUEST, "The note may have at most " + MAX_NOTE_LENGTH + " characters.");
         }
-        if (draft.group().constraints().hasDrains()) {
-            return Refused.because(
-                    GroupError.INVALID_REQUEST,
-                    "Group " + draft.group().id()
-                            + " has drained members, and a freeze would keep work from leaving them."
-                            + " Stop them first, or run `muster members undrain`.");
-        }
-        if (!draft.group().pools().isEmpty()) {
-            return Refused.because(
-                    GroupError.INVALID_REQUEST,
-                    "Group " + draft.group().id()
-                            + " has pools, and a freeze would give newcomers work that is not their pool's. Delete the pools first.");
-        }
-        return draft.group().typed().isEmpty() && !draft.group().freeze().isFrozen()
-                ? Refused.because(
-                        GroupError.INVALID_REQUEST,
-                        "Group " + draft.group().id() + " has no members, so there is no assignment to keep.")
-                : Optional.empty();
+        Group group = draft.group();
+        return Conflicts.refusal(Operation.FREEZE, group)
+                .or(() -> group.typed().isEmpty() && !group.freeze().isFrozen()
+                        ? ConstraintValidation.invalid(
+                                "Group " + group.id() + " has no members, so there is no assignment to keep.")
+                        : Optional.empty());
     }
 
     static void thaw(GroupDraft draft, EpochRaise epoch, String detail) {

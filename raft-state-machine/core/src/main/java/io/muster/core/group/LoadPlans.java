@@ -1,6 +1,7 @@
 package io.muster.core.group;
 
 import io.muster.core.assignor.task.TaskAssignors;
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.load.Layout;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.OperatorCommand;
@@ -11,8 +12,6 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigUpdates;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.state.GroupMember;
-import io.muster.core.state.TypedGroup;
 import io.muster.core.value.CoordinatorConfig;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupType;
@@ -49,26 +48,8 @@ public final class LoadPlans {
         return assignor.isCustom() ? conflict(assignor) : obstacle(group);
     }
 
-    /** Why Muster should move nothing of its own accord now; empty if it may. Costs O(members). */
-    public static String obstacle(Group group) {
-        TypedGroup typed = group.typed();
-        if (group.freeze().isFrozen()) {
-            return "the group is frozen";
-        }
-        if (group.isSeeking()) {
-            return "a seek is under way";
-        }
-        if (typed.migration().isUnderWay()) {
-            return "the group is changing its protocol";
-        }
-        List<? extends GroupMember> members = typed.members().all();
-        if (members.stream().anyMatch(GroupMember::hasLeftTemporarily)) {
-            return "a static member is away";
-        }
-        return members.stream().allMatch(member -> member.isReconciledTo(typed.groupEpoch()))
-                        && typed.groupEpoch() == typed.assignmentEpoch()
-                ? ""
-                : "the group is rebalancing";
+    private static String obstacle(Group group) {
+        return Conflicts.refusal(Operation.MOVE, group).map(Refused::message).orElse("");
     }
 
     /**

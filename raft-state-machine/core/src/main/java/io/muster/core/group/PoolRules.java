@@ -1,6 +1,7 @@
 package io.muster.core.group;
 
 import io.muster.core.collection.Partitions;
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.MemberProfile;
 import io.muster.core.message.OperatorCommand;
@@ -73,7 +74,7 @@ public final class PoolRules {
         if (pool.isEmpty()) {
             return new Response.Done();
         }
-        Optional<Refused> refusal = ConstraintValidation.ofMigration(draft.group());
+        Optional<Refused> refusal = Conflicts.refusal(Operation.DELETE_POOL, draft.group());
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -1,5 +1,6 @@
 package io.muster.core.group;
 
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.pool.Units;
@@ -32,7 +33,7 @@ final class PoolValidation {
                 .or(() -> work.flatMap(some -> ofWork(some, group.pools().with(pool), pool)))
                 .flatMap(ConstraintValidation::invalid)
                 .or(() -> change.scope().flatMap(scope -> ConstraintValidation.ofScope(group, scope, Set.of())))
-                .or(() -> ConstraintValidation.ofMigration(group));
+                .or(() -> Conflicts.refusal(Operation.SET_POOL, group));
     }
 
     private static Optional<String> ofRule(Pools pools, PoolChange change, Pool pool) {
@@ -71,9 +72,6 @@ final class PoolValidation {
     }
 
     private static Optional<String> ofGroup(Group group, Pool pool) {
-        if (group.freeze().isFrozen()) {
-            return Optional.of("Group " + group.id() + " is frozen, so no work may move. Thaw it first.");
-        }
         return pool.warmsUp() && group.is(GroupType.CONSUMER) && !group.typed().isEmpty()
                 ? Optional.of("Only Kafka Streams can warm up, and " + group.id() + " is a consumer group.")
                 : Optional.empty();

@@ -40,7 +40,8 @@ public record Steering(
 
     /** Why the group cannot take one more constraint. */
     public static Optional<Refused> refusal(GroupDraft draft, ConstraintRequest request) {
-        return ConstraintValidation.ofRequest(draft, request);
+        return ConstraintValidation.ofRequest(
+                request, draft.group().constraints().all());
     }
 
     public Response pause(GroupDraft draft, OperatorCommand.Pause command) {

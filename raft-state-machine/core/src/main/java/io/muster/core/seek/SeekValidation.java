@@ -1,6 +1,8 @@
 package io.muster.core.seek;
 
 import io.muster.core.group.CommitValidation;
+import io.muster.core.group.Conflicts;
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.group.Steering;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.CommitCommand;
@@ -28,7 +30,7 @@ public final class SeekValidation {
     static Optional<Refused> refusal(GroupDraft draft, SeekRequest request) {
         return Steering.refusal(draft, terms(request))
                 .or(() -> invalid(request).map(why -> new Refused(GroupError.INVALID_REQUEST, why)))
-                .or(() -> whileRunning(draft.group()));
+                .or(() -> Conflicts.refusal(Operation.SEEK, draft.group()));
     }
 
     /** The pause lasts until the seek ends it. */
