@@ -211,9 +211,8 @@ class MutualTlsTest {
         assertThat(node.caller(sessionWith("other/node/tls"))).isEmpty();
     }
 
-    /** Releases up to 0.4.0 read nothing but the subject, and refuse one without a role that they know. */
     @Test
-    void limitedCertificate_namesNoRoleOfAnOlderRelease() throws Exception {
+    void limitedCertificate_namesOnlyItsLimitedRole() throws Exception {
         assertThat(tls("node").caller(sessionWith("team/tls")).orElseThrow().subject())
                 .isEqualTo("CN=team,OU=muster-limited-operate");
     }

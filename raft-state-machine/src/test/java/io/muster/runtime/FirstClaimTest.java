@@ -34,8 +34,8 @@ final class FirstClaimTest {
     }
 
     @Test
-    void join_throughAnOlderGateway_isFollowedByAFence() {
-        claims.olderGateway = true;
+    void join_thatAssignsNothing_isFollowedByAFence() {
+        claims.joinsUnassigned = true;
 
         shard.joined("g", "m");
         shard.run(10_000);

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 /** Which heartbeat interval a member is told. */
 final class HeartbeatPacerTest {
     private static final int JAVA = 100;
-    /** As a gateway of 0.4 reports it. */
-    private static final int LIBRDKAFKA = 1_000;
+    /** Longer than {@link Delivery#SHORTEST}. */
+    private static final int SLOW = 1_000;
 
     private static final int UNKNOWN = 0;
     private static final int CONFIGURED = 5_000;
@@ -55,7 +55,7 @@ final class HeartbeatPacerTest {
 
         assertThat(joined.heartbeatIntervalMillis()).isEqualTo(100);
         assertThat(interval(waiting, JAVA)).isEqualTo(100);
-        assertThat(interval(waiting, LIBRDKAFKA)).isEqualTo(CONFIGURED);
+        assertThat(interval(waiting, SLOW)).isEqualTo(CONFIGURED);
         assertThat(interval(waiting, Delivery.PROMPT)).isEqualTo(CONFIGURED);
         assertThat(interval(waiting, UNKNOWN)).isEqualTo(CONFIGURED);
         assertThat(interval(owner(), JAVA)).isEqualTo(500);
@@ -191,7 +191,7 @@ final class HeartbeatPacerTest {
     void member_thatMissedItsNewEpoch_getsItAgain_ifItsGatewaySaysSo() {
         shard.joined("g", "passing");
         shard.ask(beat("g", "passing", -1));
-        ConsumerHeartbeatResponse lost = ask(owner(), LIBRDKAFKA);
+        ConsumerHeartbeatResponse lost = ask(owner(), SLOW);
         assertThat(lost.memberEpoch()).isGreaterThan(ownerEpoch);
 
         assertThat(shard.ask(owner()))

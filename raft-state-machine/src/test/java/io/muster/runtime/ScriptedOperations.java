@@ -18,7 +18,7 @@ final class ScriptedOperations {
     final List<Call> held = new ArrayList<>();
 
     /** Whether a join's outcome says nothing of its partitions and topics. */
-    boolean olderGateway;
+    boolean joinsUnassigned;
 
     private Predicate<BrokerOperation> holds = operation -> false;
 
@@ -66,7 +66,7 @@ final class ScriptedOperations {
             int sessionMillis = join.sessionTimeoutMillis();
             call.report()
                     .accept(
-                            olderGateway
+                            joinsUnassigned
                                     ? new BrokerOutcome.Joined(identity, sessionMillis)
                                     : new BrokerOutcome.Joined(
                                             identity, sessionMillis, false, OffsetsDigest.EMPTY, true, Coverage.EXACT));

@@ -46,7 +46,7 @@ final class SteadyMembersTest extends RunningGroupFixture {
     }
 
     @Test
-    void admission_doesNotStand_forAnOlderGateway_orBesideTransactions() {
+    void admission_doesNotStand_unlessAskedFor_orBesideTransactions() {
         assertThat(standsFor(submit(commit("g", "one", 0)))).isEmpty();
 
         admitAndSettle(commit("g", "producer", new CommitCommand.Committer("m", "", epoch, "txn"), 1));

@@ -11,7 +11,7 @@ public enum Safeguard {
     /** Without it, {@code gateway.staleAfter} is longer than a life (ADR 20). */
     FRESHNESS,
 
-    /** Without it, requests reach the leader as from an older gateway, which names no connection (ADR 4). */
+    /** Without it, requests reach the leader without their connection (ADR 4). */
     CONNECTION_ORDER,
 
     /** Without it, the broker takes the commits of a member that was replaced (ADR 3). */

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Refuses admin calls while the coordinator is stopped. The reason is that of a node that is starting, on which clients of every release
+ * Refuses admin calls while the coordinator is stopped. The reason is that of a node that is starting, on which clients
  * ask another node. The calls that only collect the status of all nodes go on, because all may be stopped.
  */
 public record StoppedCoordinatorInterceptor(BooleanSupplier running, DiskWatch disk) implements ServerInterceptor {

@@ -20,8 +20,8 @@ public enum ClusterRole {
     /** May use the admin commands that change nothing. */
     READ,
     /**
-     * As OPERATE, for the groups of its {@link GroupScope} only. It is a role of its own because releases up to 0.4.0 refuse a role that
-     * they do not know, but would overlook a limit beside one that they know.
+     * As OPERATE, for the groups of its {@link GroupScope} only. It is a role of its own, so that the subject alone shows that
+     * the certificate is limited.
      */
     LIMITED_OPERATE,
     /** As READ, for the groups of its {@link GroupScope} only. */

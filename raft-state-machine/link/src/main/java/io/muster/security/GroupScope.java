@@ -59,7 +59,7 @@ public final class GroupScope {
                 .filter(uri -> uri.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
                 .toList();
         if (!role.isLimited()) {
-            // An older node would give such a certificate every group, so it must not seem to work.
+            // This role has every group, so the limit must not seem to work.
             if (!uris.isEmpty()) {
                 throw new CertificateException(
                         "it names groups, so its subject needs a limited role, such as OU=muster-limited-operate");

@@ -14,7 +14,7 @@ public interface ConnectedGateway {
     /** Unique over the life of the gateway's process. */
     String gatewayId();
 
-    /** The version of Muster that the gateway runs; empty if it is too old to say. */
+    /** The version of Muster that the gateway runs. */
     String version();
 
     /** The highest feature level that the gateway's version knows. */

@@ -166,7 +166,7 @@ public final class ConnectedGateways implements ShardAnnouncements {
         return refusals;
     }
 
-    /** From the id of each connected gateway to its last report on its limits. Lacks those of a release that sends none. */
+    /** From the id of each connected gateway to its last report on its limits. */
     public Map<String, Wire.Limits> limits() {
         Map<String, Wire.Limits> byId = new TreeMap<>();
         limits.forEach((gateway, report) -> byId.put(gateway.gatewayId(), report));

@@ -34,7 +34,7 @@ public final class GatewayIdleDetector implements AutoCloseable {
         this.whenLost = whenLost;
     }
 
-    /** Begins to measure, because the gateway has shown that it sends something every {@link GatewayPresence#INTERVAL}. Older ones may not. */
+    /** Begins to measure, because the gateway has shown that it sends something every {@link GatewayPresence#INTERVAL}. */
     public synchronized void expectPings() {
         if (ticking == null && !closed) {
             ticking = timer.every(TICK_MILLIS, this::tick);

@@ -115,7 +115,7 @@ final class ListedPartitions {
         set(draft, listing(draft).at(Update.SENT));
     }
 
-    /** An update that did not take effect, as through a gateway of an older release, is repeated in place of the next heartbeat. */
+    /** An update that did not take effect is repeated in place of the next heartbeat. */
     static void onEnded(GroupDraft draft, BrokerOperation operation, BrokerOutcome outcome) {
         ClaimListing before = listing(draft);
         SortedMap<String, Integer> listed = before.partitionCounts();

@@ -19,7 +19,7 @@ public sealed interface MemberRequest extends Command
      * @param timesAtOpen the latest times of shards that its gateway had received when it was opened
      */
     record Connection(String id, long ageMillis, List<ShardTime> timesAtOpen) {
-        /** Of an operator's request, and of one from a gateway of an older release. Such a request is never late. */
+        /** Of an operator's request, and until the gateway adds the connection. Such a request is never late. */
         public static final Connection UNKNOWN = justOpened("");
 
         public Connection {

@@ -278,7 +278,7 @@ public final class GroupConfigs {
         return config.shortHeartbeats() && isOn(group, name);
     }
 
-    /** Whether the sender may be told a short interval now. An older gateway names 1 s as librdkafka's shortest, which is not safe. */
+    /** Whether the sender may be told a short interval now. */
     public static boolean allowsShortInterval(Group group, MemberHeartbeat heartbeat, CoordinatorConfig config) {
         return heartbeat.delivery().minIntervalMillis() == MemberHeartbeat.Delivery.SHORTEST
                 && shortensHeartbeats(group, heartbeat.groupType(), config);

@@ -51,7 +51,6 @@ record RequestUses(List<ConnectionUse> own, List<ConnectionUse> borrowed) {
         return group.find(use.memberId()).isPresent() ? only(use) : NONE;
     }
 
-    /** A gateway of an older release names no transactional id. */
     private static RequestUses of(CommitCommand.Admit commit) {
         if (commit.kind() == CommitCommand.Kind.PLAIN) {
             return commit.memberId().isEmpty()

@@ -37,7 +37,7 @@ public final class TopicReports {
                 report.map(TopicReport::records).orElse(TopicReport.UNKNOWN));
     }
 
-    /** Whether the verdict needs a report, and the version has none that is still valid. An older gateway answers no questions. */
+    /** Whether the verdict needs a report, and the version has none that is still valid. One that an earlier release stored may have no answers. */
     static boolean isDue(GroupDraft draft, int number, TopologyVerdict verdict) {
         CheckTopics request = request(draft, number, verdict);
         return !request.isEmpty()

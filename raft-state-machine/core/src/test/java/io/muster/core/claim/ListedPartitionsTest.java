@@ -101,7 +101,7 @@ class ListedPartitionsTest {
     }
 
     @Test
-    void update_thatAnOlderGatewayIgnores_isRepeatedWithTheNextHeartbeat() {
+    void update_thatDoesNotTakeEffect_isRepeatedWithTheNextHeartbeat() {
         ClaimIdentity replaced = new ClaimIdentity("second", 1);
         updating(Map.of("t", 3));
 

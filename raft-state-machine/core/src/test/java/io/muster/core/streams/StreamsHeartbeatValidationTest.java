@@ -120,7 +120,6 @@ class StreamsHeartbeatValidationTest {
         assertThat(decision.effects()).isEmpty();
     }
 
-    /** A gateway of 0.5.0 needs the end of the message. */
     @Test
     void describe_ofAnAbsentGroup_saysSoInItsCauseAndItsMessage() {
         DecisionContext context =

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelOption;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Builds channels to a node's rpc port that give up a vanished peer within seconds. Every release's server permits their pings. */
+/** Builds channels to a node's rpc port that give up a vanished peer within seconds. */
 public final class RpcChannels {
     private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
     /** gRPC lets no client ping more often. */

@@ -76,7 +76,7 @@ record ClaimAssignment(
         return Utils.toArray(ConsumerProtocol.serializeAssignment(assignment, hasChecksum ? VERSION_WITH_CHECKSUM : 0));
     }
 
-    /** Empty if the bytes are none of these: an older release assigns nothing, and a broker shows no assignment during a rebalance. */
+    /** Empty if the bytes are none of these: a claim that 0.2 left at the brokers has none, and a broker shows no assignment during a rebalance. */
     static Optional<ClaimAssignment> parse(byte[] bytes) {
         try {
             ConsumerProtocolAssignment assignment =

@@ -28,7 +28,7 @@ record StoredClaim(Optional<ClaimAssignment> assignment, ClaimSubscription subsc
                 .filter(stored -> stored.firstGeneration() > fence.replaced().generation())
                 .isPresent();
         Coverage coverage = coverageOf(fence.subscription());
-        // A claim of 0.2 has no assignment and keeps all offsets. Its leader would take a rebalance for a lost claim.
+        // A claim that 0.2 left at the brokers has no assignment, and keeps all offsets already.
         boolean keepsAll = assignment.isEmpty()
                 && subscription.all()
                 && fence.subscription().all();

@@ -14,7 +14,6 @@ class StoredClaimTest {
     private static final BrokerOperation.Fence KEEPING_ALL_OFFSETS =
             new BrokerOperation.Fence(IDENTITY, 60_000, new TreeMap<>(), ClaimSubscription.ALL, false);
 
-    /** A leader of 0.2 takes a new generation for a lost claim, and removes the group's members. */
     @Test
     void claimOfRelease02_whichHasNoAssignment_isFencedWithoutARebalance() {
         StoredClaim stored = new StoredClaim(Optional.empty(), ClaimSubscription.ALL);

@@ -12,7 +12,7 @@ public record TransactionalProducer(
     /** Below every epoch. */
     public static final int NO_EPOCH = -1;
 
-    /** For a producer that may work for others too. A gateway of an older release finds no epoch in it that it could fence. */
+    /** For a producer that may work for others too. */
     public TransactionalProducer onlyItsTransaction() {
         return new TransactionalProducer(memberId, transactionalId, producerId, NO_EPOCH, transactionEpoch);
     }

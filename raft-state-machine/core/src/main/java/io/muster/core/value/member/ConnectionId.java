@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * Names a client's connection by the time at which its gateway took it. So two connections to one gateway have an exact order, however
- * long their requests are delayed. Requests and records carry it as text, which an older release only compares for equality.
+ * long their requests are delayed. Requests and records carry it as text.
  *
  * @param clock names the clock of one gateway process
  * @param openedAtMicros on that clock; not negative, and different for each connection
@@ -28,7 +28,7 @@ public record ConnectionId(String clock, long openedAtMicros) {
                 .orElse(0L);
     }
 
-    /** Empty for the random id that a gateway of an older release makes. */
+    /** Empty for a random id, which records that an earlier release stored may have. */
     private static Optional<ConnectionId> parse(String text) {
         Matcher parts = TEXT.matcher(text);
         return parts.matches()

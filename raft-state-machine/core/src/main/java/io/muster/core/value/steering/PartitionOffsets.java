@@ -6,9 +6,8 @@ package io.muster.core.value.steering;
  * @param committed the group's offset; {@link #NONE} if it has none
  * @param end the high watermark
  * @param atTime the first offset at or after the time that was asked for; {@link #NONE} if there is none
- * @param lastStable {@link #NONE} from a gateway of an older release
  * @param resumeAt where an unusable commit asks to go on: the end or the start after a reset that was stored as a negative offset, or
- *     where a truncated log diverges. Otherwise {@link #NONE}, as from a gateway of 0.6.0. Only a stable best-effort read finds it
+ *     where a truncated log diverges. Otherwise {@link #NONE}. Only a stable best-effort read finds it
  */
 public record PartitionOffsets(
         String topic,

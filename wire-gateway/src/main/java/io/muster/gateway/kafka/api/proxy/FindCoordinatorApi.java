@@ -140,7 +140,7 @@ final class FindCoordinatorApi implements Api {
         if (remedy == StuckClients.Remedy.REFUSAL) {
             refuse(one);
         } else if (remedy == StuckClients.Remedy.ALIAS) {
-            // Another gateway may run a release that knows no aliases.
+            // The client is known to reach this gateway.
             CoordinatorAlias alias =
                     new CoordinatorAlias(brokers.advertisedHere(one.nodeId()).orElse(lookup.answer()));
             one.setNodeId(alias.id())
