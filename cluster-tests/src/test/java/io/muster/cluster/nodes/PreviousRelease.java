@@ -1,5 +1,8 @@
 package io.muster.cluster.nodes;
 
+import java.util.ArrayList;
+import java.net.URLClassLoader;
+import java.net.URL;
 import io.muster.cluster.kafka.ChildProcess;
 import java.io.File;
 import java.io.IOException;
@@ -39,6 +42,15 @@ public record PreviousRelease(Path home) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Loads its classes, and none of this build's. */
+    public URLClassLoader newClassLoader() throws IOException {
+        List<URL> jars = new ArrayList<>();
+        for (String jar : classPath().split(File.pathSeparator, -1)) {
+            jars.add(Path.of(jar).toUri().toURL());
+        }
+        return new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
     /** Its {@code bin/muster}. */

@@ -61,7 +61,7 @@ class RecordFixturesTest {
 
     private final Path fixtures = ReleasedDataTest.FIXTURES.resolve(System.getProperty("fixtures.record"));
     private final PreviousRelease release = PreviousRelease.find();
-    private final ReleaseCommands commands = new ReleaseCommands(release.classPath());
+    private final ReleaseCommands commands = new ReleaseCommands(release);
     private final ServerSocket reservation = FixtureNode.reservePorts();
     private final KafkaBrokers kafka =
             KafkaBrokers.start(KafkaSetup.withoutModernGroups(KafkaVersion.V4_4).property("broker.rack", "east"));

@@ -19,11 +19,7 @@ final class ReleaseCodecs implements AutoCloseable {
     private final URLClassLoader release;
 
     ReleaseCodecs(PreviousRelease previous) throws IOException {
-        List<URL> jars = new ArrayList<>();
-        for (String jar : previous.classPath().split(File.pathSeparator, -1)) {
-            jars.add(Path.of(jar).toUri().toURL());
-        }
-        this.release = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        this.release = previous.newClassLoader();
     }
 
     /** What the release's codec of that name sends for the value that it reads from the message. */

@@ -2,6 +2,7 @@ package io.muster.cluster.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.muster.cluster.nodes.PreviousRelease;
 import io.muster.cluster.nodes.AdminRun;
 import java.io.File;
 import java.io.IOException;
@@ -17,12 +18,8 @@ import java.util.List;
 final class ReleaseCommands {
     private final ClassLoader release;
 
-    ReleaseCommands(String classPath) throws IOException {
-        List<URL> jars = new ArrayList<>();
-        for (String jar : classPath.split(File.pathSeparator, -1)) {
-            jars.add(Path.of(jar).toUri().toURL());
-        }
-        this.release = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    ReleaseCommands(PreviousRelease previous) throws IOException {
+        this.release = previous.newClassLoader();
     }
 
     /** Runs a command that must succeed, at the first node, and returns what it printed. */
