@@ -1,14 +1,14 @@
 package io.muster.cluster.nodes;
 
-import java.util.ArrayList;
-import java.net.URLClassLoader;
-import java.net.URL;
 import io.muster.cluster.kafka.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

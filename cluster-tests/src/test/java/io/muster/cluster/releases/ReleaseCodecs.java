@@ -4,13 +4,9 @@ import com.google.protobuf.Message;
 import io.muster.cluster.nodes.PreviousRelease;
 import io.muster.rpc.proto.Wire;
 import io.muster.session.Reaches;
-import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 

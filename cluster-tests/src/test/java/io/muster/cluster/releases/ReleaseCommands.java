@@ -2,15 +2,11 @@ package io.muster.cluster.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.cluster.nodes.PreviousRelease;
 import io.muster.cluster.nodes.AdminRun;
-import java.io.File;
+import io.muster.cluster.nodes.PreviousRelease;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -42,8 +42,8 @@ import io.muster.wire.PresenceCodec;
 import io.muster.wire.ResponseCodec;
 import io.muster.wire.WarningCodec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +58,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -226,16 +227,22 @@ class UpgradeTest {
         }
     }
 
-    /** A further gateway of each release has a broker that never answers, and tells each node. */
+    /** A further gateway of each release has a broker that refuses connections, and tells each node. */
     private static void assertWarningsKeepTheirKind(MusterCluster muster, PreviousRelease previous) throws IOException {
-        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+        String founders = muster.nodes().stream()
+                .map(node -> "  - {id: %s, raft: '%s', rpc: '%s'}\n"
+                        .formatted(node.id(), node.raftAddress(), node.adminAddress()))
+                .collect(Collectors.joining());
+        try (Socket refusing = new Socket()) {
+            refusing.bind(new InetSocketAddress("127.0.0.1", 0));
             List<MusterNode> gateways = Stream.of("of-last-release", "of-this-build")
                     .map(id -> muster.newGateway(id, muster.nodes().getFirst()))
                     .toList();
             gateways.getFirst().install(previous);
             for (MusterNode gateway : gateways) {
                 gateway.addConfigEdit(text -> text.replaceFirst(
-                        "bootstrapServers: .*", "bootstrapServers: [\"127.0.0.1:" + silent.getLocalPort() + "\"]"));
+                        "bootstrapServers: .*", "bootstrapServers: [\"127.0.0.1:" + refusing.getLocalPort() + "\"]"));
+                gateway.addConfigEdit(text -> text.replaceFirst("  - \\{id: .*\\R", founders));
                 gateway.launch();
             }
             for (MusterNode node : muster.nodes()) {
