@@ -201,7 +201,7 @@ public final class CommonRecordCodec {
         return new RecordedConnections(byPurpose);
     }
 
-    /** An older release reads only the connection of commits. If there is none, it finds a time that every connection has reached. */
+    /** The stored form gives the connection of commits fields of its own. If there is none, they have a time that every connection has reached. */
     private static Records.CommitConnectionSet encode(RecordedConnections connections) {
         Records.CommitConnectionSet.Builder message = Records.CommitConnectionSet.newBuilder();
         connections.byPurpose().forEach((purpose, connection) -> {

@@ -1,7 +1,6 @@
 package io.muster.wire;
 
 import io.muster.codec.value.ValueCodec;
-import io.muster.core.limit.RefusalCause;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
@@ -30,10 +29,6 @@ final class NameCodec {
     /** Decodes an error by name. An unknown error from a newer node becomes the retriable COORDINATOR_NOT_AVAILABLE. */
     static GroupError decodeError(String name) {
         return ValueCodec.constant(GroupError.class, name).orElse(GroupError.COORDINATOR_NOT_AVAILABLE);
-    }
-
-    static RefusalCause decodeCause(String name, String unusedError, String unusedMessage) {
-        return RefusalCause.named(name);
     }
 
     static GroupState decodeState(String name) {

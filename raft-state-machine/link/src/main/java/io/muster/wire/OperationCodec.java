@@ -165,7 +165,7 @@ public final class OperationCodec {
                 message.getTransactionalId(),
                 message.getProducerId(),
                 message.getMaxEpoch(),
-                message.hasTransactionEpoch() ? message.getTransactionEpoch() : TransactionalProducer.NO_EPOCH);
+                message.getTransactionEpoch());
     }
 
     public static Wire.ClaimMarks encode(ClaimMarks marks) {
@@ -260,14 +260,11 @@ public final class OperationCodec {
                 new BrokerOutcome.Present(
                         new OffsetsDigest(message.getPresent().getOffsetsDigest()),
                         message.getPresent().getListsClaim());
-            case OWNED_ELSEWHERE -> {
-                BrokerOutcome.Occupants occupants = decode(message.getOccupants());
-                String detail = message.getOwnedElsewhere();
-                RefusalCause cause = NameCodec.decodeCause(message.getCause(), "", detail);
-                yield message.getCause().isEmpty() && !cause.isLimit()
-                        ? new BrokerOutcome.OwnedElsewhere(occupants, detail)
-                        : new BrokerOutcome.OwnedElsewhere(occupants, detail, cause);
-            }
+            case OWNED_ELSEWHERE ->
+                new BrokerOutcome.OwnedElsewhere(
+                        decode(message.getOccupants()),
+                        message.getOwnedElsewhere(),
+                        RefusalCause.named(message.getCause()));
             case LOST ->
                 new BrokerOutcome.Lost(
                         message.getLost().getDetail(), message.getLost().getGone());

@@ -9,7 +9,7 @@ public sealed interface Command
                 CommitCommand,
                 OperatorCommand,
                 InternalCommand {
-    /** How long a sender that names no timeout waits: just under the request timeout of an older gateway. */
+    /** How long a sender that names no timeout waits: just under a gateway's shortest request timeout. */
     long DEFAULT_TIMEOUT_MILLIS = 8_000;
 
     /** The group that this is about; may be empty when a client sent it so. */

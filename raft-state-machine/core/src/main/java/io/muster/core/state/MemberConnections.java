@@ -224,7 +224,7 @@ public final class MemberConnections {
         return open.isPresent();
     }
 
-    /** A gateway of an older release names no connection, so its heartbeats do not replace a closed one. */
+    /** A heartbeat that names no connection does not replace a closed one, but shows that the member is there. */
     private void markConnected(ConnectionUse use) {
         known().newest()
                 .find(use)
