@@ -1,5 +1,7 @@
 package io.muster.admin;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -12,6 +14,7 @@ import io.muster.admin.call.LocalGroups;
 import io.muster.admin.call.LocalNode;
 import io.muster.admin.call.MethodTable;
 import io.muster.admin.call.NodeEnvironment;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.groups.ExplainCalls;
 import io.muster.admin.groups.GroupCalls;
 import io.muster.admin.groups.GroupConfigCalls;
@@ -62,7 +65,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -74,9 +76,10 @@ public final class AdminService implements BindableService, AutoCloseable {
     private final LocalNode node;
     private final AdminPeers peers;
     private final List<ExecutorService> pools = new ArrayList<>();
+    private final List<WorkLimit> limits = new ArrayList<>();
 
     /** Snapshots and transfers take seconds, and must not delay a status. */
-    private final Executor slowThreads = pool("admin-slow", 2);
+    private final WorkLimit slow = limit("admin-slow", 2);
 
     private final NodeStatusCalls states;
     private final LeaderCalls leaders;
@@ -95,19 +98,19 @@ public final class AdminService implements BindableService, AutoCloseable {
         this.shards = shards;
         this.node = node;
         this.peers = peers;
-        Executor threads = pool("admin", 2);
-        this.states = new NodeStatusCalls(self, node, peers, gateways, threads, pool("admin-digest", 1));
+        WorkLimit general = limit("admin", 2);
+        this.states = new NodeStatusCalls(self, node, peers, gateways, general, limit("admin-digest", 1));
         this.leaders = new LeaderCalls(self, shards, peers);
         this.samples = new SampledGroups(shards, node::leader);
         this.methods = new MethodTable(leaders, samples);
 
         LocalGroups local = new LocalGroups(node, leaders);
         StartOffsets startOffsets =
-                new StartOffsets(local, new FirstCommits(shards, gateways.brokerOperations()), threads);
-        GroupCalls groups = new GroupCalls(self.nodeId(), local, leaders, startOffsets, threads);
-        Executor explainThread = pool("admin-explain", 1);
-        TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explainThread);
-        TopologyCalls topologies = new TopologyCalls(local, leaders, drifts, explainThread);
+                new StartOffsets(local, new FirstCommits(shards, gateways.brokerOperations()), general);
+        GroupCalls groups = new GroupCalls(self.nodeId(), local, leaders, startOffsets, general);
+        WorkLimit explaining = limit("admin-explain", 1);
+        TopicDriftCalls drifts = new TopicDriftCalls(environment.topicSettings(), explaining);
+        TopologyCalls topologies = new TopologyCalls(local, leaders, drifts, explaining);
         LagHistory lagHistory = new LagHistory(environment.sampler(), InstantSource.system());
 
         HealthCalls health = new HealthCalls(
@@ -115,8 +118,8 @@ public final class AdminService implements BindableService, AutoCloseable {
                 local,
                 groups,
                 topologies,
-                new LagCalls(environment.offsets(), lagHistory, threads),
-                new GroupsAtBrokers(environment.sampler(), gateways.brokerOperations(), samples, threads));
+                new LagCalls(environment.offsets(), lagHistory, general),
+                new GroupsAtBrokers(environment.sampler(), gateways.brokerOperations(), samples, general));
         ForeignClaimSearch foreignClaims = new ForeignClaimSearch(
                 self.clusterName(),
                 environment.sampler().brokerGroups(),
@@ -125,34 +128,35 @@ public final class AdminService implements BindableService, AutoCloseable {
                         .toList(),
                 gateways.refusals(),
                 InstantSource.system(),
-                threads);
+                general);
         startSampler(environment.sampler(), gateways, lagHistory, drifts);
         Scheduler watchThread = new Scheduler("admin-watch");
         pools.add(watchThread);
-        this.probes = new MemberProbes(leaders, samples, watchThread);
+        this.probes = new MemberProbes(leaders, samples, limit("admin-liveness", 1));
         probes.addTo(methods);
         watchThread.every(MemberProbes.REFRESH_MILLIS, probes::refresh);
         groups.addTo(methods);
         health.addTo(methods);
         topologies.addTo(methods);
-        new TopologyCheckCalls(local, environment, explainThread).addTo(methods);
-        new ConstraintCalls(local, startOffsets, explainThread).addTo(methods);
-        AbsentGroupRoom room = new AbsentGroupRoom(local, pool("admin-configs", 1));
+        new TopologyCheckCalls(local, environment, explaining).addTo(methods);
+        new ConstraintCalls(local, startOffsets, explaining).addTo(methods);
+        AbsentGroupRoom room = new AbsentGroupRoom(local, limit("admin-configs", 1));
         new GroupConfigCalls(local, leaders, room).addTo(methods);
         new PoolCalls(
                         local,
                         startOffsets,
                         room,
                         health::describe,
-                        request -> health.lag(request).thenApply(PoolLags::committed),
-                        explainThread)
+                        request -> PoolLags.committed(health.lag(request)),
+                        explaining)
                 .addTo(methods);
-        new TenantCalls(node, leaders).addTo(methods);
+        WorkLimit listing = limit("admin-list", 2);
+        new TenantCalls(node, leaders, listing).addTo(methods);
         new ListBrokersCalls(environment.brokers()).addTo(methods);
-        new SeekCalls(local, startOffsets, gateways.brokerOperations(), explainThread).addTo(methods);
+        new SeekCalls(local, startOffsets, gateways.brokerOperations(), explaining).addTo(methods);
         new NodeCalls(self, node, states, leaders, peers).addTo(methods);
-        DoctorCalls doctor =
-                new DoctorCalls(node, peers, states, gateways, environment, samples, foreignClaims, System.nanoTime());
+        DoctorCalls doctor = new DoctorCalls(
+                node, peers, states, gateways, environment, samples, foreignClaims, general, System.nanoTime());
         doctor.addTo(methods);
         new WatchCalls(doctor, leaders, groups, watchThread).addTo(methods);
         new ExplainCalls(
@@ -162,9 +166,11 @@ public final class AdminService implements BindableService, AutoCloseable {
                         health,
                         drifts,
                         foreignClaims,
-                        explainThread,
-                        pool("admin-what-if", 1))
+                        explaining,
+                        limit("admin-what-if", 1))
                 .addTo(methods);
+        ExecutorService backupThread = DaemonThreads.pool("admin-backup", 1);
+        pools.add(backupThread);
         methods.add(AdminServiceGrpc.getNodeStatusMethod(), request -> states.ofThisNode(request.getDigests()))
                 .add(AdminServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership)
                 .add(AdminServiceGrpc.getTakeSnapshotMethod(), this::takeSnapshot)
@@ -177,8 +183,9 @@ public final class AdminService implements BindableService, AutoCloseable {
                                 leaders,
                                 samples,
                                 foreignClaims,
-                                environment.sampler().config().allGroups())::list)
-                .addStream(AdminServiceGrpc.getBackupMethod(), new BackupCalls(node, pool("admin-backup", 1))::start);
+                                environment.sampler().config().allGroups(),
+                                listing)::list)
+                .addStream(AdminServiceGrpc.getBackupMethod(), new BackupCalls(node, backupThread)::start);
     }
 
     private void startSampler(
@@ -218,10 +225,10 @@ public final class AdminService implements BindableService, AutoCloseable {
         return probes.answer(probe);
     }
 
-    private Executor pool(String name, int threads) {
-        ExecutorService pool = DaemonThreads.pool(name, threads);
-        pools.add(pool);
-        return pool;
+    private WorkLimit limit(String name, int permits) {
+        WorkLimit limit = new WorkLimit(name, permits);
+        limits.add(limit);
+        return limit;
     }
 
     @Override
@@ -231,11 +238,13 @@ public final class AdminService implements BindableService, AutoCloseable {
 
     @Override
     public void close() {
+        methods.close();
+        limits.forEach(WorkLimit::close);
         pools.forEach(ExecutorService::shutdownNow);
         peers.close();
     }
 
-    private CompletableFuture<TransferLeadershipResponse> transferLeadership(TransferLeadershipRequest request) {
+    private TransferLeadershipResponse transferLeadership(TransferLeadershipRequest request) {
         if (!request.getToNodeId().isEmpty() && !peers.knows(request.getToNodeId())) {
             throw AdminErrors.invalid("to_node_id", "there is no node " + request.getToNodeId());
         }
@@ -243,7 +252,7 @@ public final class AdminService implements BindableService, AutoCloseable {
                 AdminServiceGrpc.getTransferLeadershipMethod(),
                 request.getShard(),
                 request,
-                led -> CallDeadlines.supply(() -> transfer(led), slowThreads));
+                led -> slow.run(() -> transfer(led)));
     }
 
     private TransferLeadershipResponse transfer(TransferLeadershipRequest request) {
@@ -257,11 +266,11 @@ public final class AdminService implements BindableService, AutoCloseable {
                 .build();
     }
 
-    private CompletableFuture<TakeSnapshotResponse> takeSnapshot(TakeSnapshotRequest request) {
+    private TakeSnapshotResponse takeSnapshot(TakeSnapshotRequest request) {
         if (request.hasShard()) {
             leaders.requireShard(request.getShard());
         }
-        return CallDeadlines.supply(() -> snapshot(request), slowThreads);
+        return slow.run(() -> snapshot(request));
     }
 
     private TakeSnapshotResponse snapshot(TakeSnapshotRequest request) {
@@ -284,41 +293,31 @@ public final class AdminService implements BindableService, AutoCloseable {
         return response.build();
     }
 
-    private CompletableFuture<RaiseFeatureLevelResponse> raiseFeatureLevel(RaiseFeatureLevelRequest request) {
+    private RaiseFeatureLevelResponse raiseFeatureLevel(RaiseFeatureLevelRequest request) {
         OptionalInt forwarded = ForwardingHeader.shardOf(request);
-        return forwarded.isPresent()
-                ? raise(forwarded.getAsInt(), request)
-                : states.ofAll().thenComposeAsync(all -> raiseEveryShard(request, all), CallDeadlines.sameCall());
+        return forwarded.isPresent() ? raise(forwarded.getAsInt(), request) : raiseEveryShard(request, states.ofAll());
     }
 
     /** Raises every shard's feature level, provided that all nodes confirm that they support it. */
-    private CompletableFuture<RaiseFeatureLevelResponse> raiseEveryShard(
+    private RaiseFeatureLevelResponse raiseEveryShard(
             RaiseFeatureLevelRequest request, List<AdminWire.NodeState> nodes) {
         Optional<String> obstacle = FeatureLevelRules.obstacle(nodes, request.getLevel());
         if (obstacle.isPresent()) {
             throw Status.FAILED_PRECONDITION.withDescription(obstacle.get()).asRuntimeException();
         }
         int level = request.getLevel() == 0 ? FeatureLevelRules.common(nodes) : request.getLevel();
-        CompletableFuture<RaiseFeatureLevelResponse> all = CompletableFuture.completedFuture(
-                RaiseFeatureLevelResponse.newBuilder().setLevel(level).build());
         for (int shard = 0; shard < shards.count(); shard++) {
-            RaiseFeatureLevelRequest each =
-                    RaiseFeatureLevelRequest.newBuilder().setLevel(level).build();
-            int next = shard;
-            all = all.thenComposeAsync(_ -> raise(next, each), CallDeadlines.sameCall());
+            raise(shard, RaiseFeatureLevelRequest.newBuilder().setLevel(level).build());
         }
-        return all;
+        return RaiseFeatureLevelResponse.newBuilder().setLevel(level).build();
     }
 
-    private CompletableFuture<RaiseFeatureLevelResponse> raise(int shard, RaiseFeatureLevelRequest request) {
-        return leaders.ask(
-                AdminServiceGrpc.getRaiseFeatureLevelMethod(),
-                shard,
-                request,
-                led -> shards.raiseFeatureLevel(shard, led.getLevel())
-                        .thenApply(AdminErrors::requireDone)
-                        .thenApply(done -> RaiseFeatureLevelResponse.newBuilder()
-                                .setLevel(led.getLevel())
-                                .build()));
+    private RaiseFeatureLevelResponse raise(int shard, RaiseFeatureLevelRequest request) {
+        return leaders.ask(AdminServiceGrpc.getRaiseFeatureLevelMethod(), shard, request, led -> {
+            AdminErrors.requireDone(await(shards.raiseFeatureLevel(shard, led.getLevel())));
+            return RaiseFeatureLevelResponse.newBuilder()
+                    .setLevel(led.getLevel())
+                    .build();
+        });
     }
 }

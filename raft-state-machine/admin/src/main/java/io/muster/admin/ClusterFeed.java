@@ -1,6 +1,7 @@
 package io.muster.admin;
 
 import io.grpc.stub.ServerCallStreamObserver;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.nodes.DoctorCalls;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.WatchClusterResponse;
@@ -58,7 +59,7 @@ final class ClusterFeed {
                 && (!current.equals(leaderships) || WatchCalls.nowMillis() - polledMillis >= POLL_INTERVAL_MILLIS)) {
             leaderships = current;
             polledMillis = WatchCalls.nowMillis();
-            poll = doctor.poll().thenAcceptAsync(this::publish, thread);
+            poll = CallThreads.start(doctor::poll).thenAcceptAsync(this::publish, thread);
         }
     }
 

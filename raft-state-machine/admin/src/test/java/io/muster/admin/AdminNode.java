@@ -7,6 +7,7 @@ import io.muster.admin.call.NodeEnvironment;
 import io.muster.admin.health.SamplerSetup;
 import io.muster.cluster.ClusterIdentity;
 import io.muster.cluster.ShardRouter;
+import io.muster.core.GroupSnapshot;
 import io.muster.core.GroupStory;
 import io.muster.core.LeaderSnapshot;
 import io.muster.core.claim.ClaimStatus;
@@ -17,6 +18,7 @@ import io.muster.core.message.Response;
 import io.muster.core.value.GroupError;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
+import io.muster.core.value.history.HistoryEntry;
 import io.muster.rpc.RpcServer;
 import io.muster.rpc.client.AdminPeers;
 import io.muster.rpc.client.AdminPeers.Peer;
@@ -37,6 +39,7 @@ import io.muster.session.ShardLeadership;
 import io.muster.support.Scheduler;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +62,7 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
     final Map<String, Integer> epochs = new ConcurrentSkipListMap<>();
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     public final List<String> absentWithConfigs = new CopyOnWriteArrayList<>();
+    public final List<Command> commands = new CopyOnWriteArrayList<>();
     final List<String> submitted = new CopyOnWriteArrayList<>();
     final List<List<TenantUsage>> tenants = List.of(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
     public final AtomicLong backedUpMegabytes = new AtomicLong();
@@ -69,9 +73,12 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
     /** Decides the commands and gives the snapshots, under its own lock. */
     public volatile Optional<GroupStory> story = Optional.empty();
 
+    /** Runs within the work that can take long: reading the status, the store, the tenants or a snapshot's history. */
+    volatile Runnable onWork = () -> {};
+
+    final AdminService service;
     private final String id;
     private final Scheduler timer = new Scheduler("timer");
-    private final AdminService service;
     private final RpcServer server;
     private final ManagedChannel channel;
 
@@ -135,6 +142,7 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
 
     @Override
     public CompletableFuture<Response> submit(Command command) {
+        commands.add(command);
         if (story.isEmpty()) {
             return super.submit(command);
         }
@@ -162,6 +170,7 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
 
     @Override
     public Set<String> liveFollowers() {
+        onWork.run();
         return liveFollowers;
     }
 
@@ -185,11 +194,39 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
     }
 
     @Override
+    public long takeSnapshot(int shard) {
+        onWork.run();
+        return 1;
+    }
+
+    @Override
     public void close() {
         channel.shutdownNow();
         server.close();
         service.close();
         timer.shutdownNow();
+    }
+
+    private LeaderSnapshot observed(LeaderSnapshot leader) {
+        GroupSnapshot real = leader.snapshot();
+        List<HistoryEntry> history = new AbstractList<>() {
+            @Override
+            public HistoryEntry get(int index) {
+                return real.history().get(index);
+            }
+
+            @Override
+            public int size() {
+                onWork.run();
+                return real.history().size();
+            }
+        };
+        return new LeaderSnapshot(
+                new GroupSnapshot(real.engine(), real.group(), real.context(), history),
+                leader.claim(),
+                leader.lastHeartbeatMillis(),
+                leader.dueMillis(),
+                leader.atMillis());
     }
 
     private final class Queries implements GroupQueries {
@@ -206,6 +243,7 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
 
         @Override
         public List<String> absentGroupsWithConfigs(String idPrefix) {
+            onWork.run();
             return absentWithConfigs.stream()
                     .filter(id -> id.startsWith(idPrefix))
                     .toList();
@@ -213,6 +251,7 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
 
         @Override
         public List<TenantUsage> tenants() {
+            onWork.run();
             return List.copyOf(tenants.get(shard));
         }
 
@@ -249,10 +288,10 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
 
         @Override
         public CompletableFuture<Optional<LeaderSnapshot>> snapshot(String groupId) {
-            return CompletableFuture.completedFuture(
-                    story.filter(_ -> givesSnapshots).map(group -> {
+            return CompletableFuture.completedFuture(story.filter(_ -> givesSnapshots)
+                    .map(group -> {
                         synchronized (group) {
-                            return group.snapshot();
+                            return observed(group.snapshot());
                         }
                     }));
         }

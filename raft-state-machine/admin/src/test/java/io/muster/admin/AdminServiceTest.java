@@ -11,7 +11,6 @@ import com.google.rpc.RetryInfo;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.muster.admin.call.CallDeadlines;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.rpc.RpcServer;
 import io.muster.rpc.client.AdminPeers.Peer;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,20 +153,6 @@ class AdminServiceTest {
         assertThat(ErrorDetails.reasonOf(refusal.get())).isEqualTo(ErrorDetails.NO_LEADER);
         assertThat(ErrorDetails.find(refusal.get(), RetryInfo.class)).isPresent();
         await().atMost(Duration.ofSeconds(60)).until(call::isCancelled);
-    }
-
-    @Test
-    void queuedWork_ofACallerThatGaveUp_doesNotStart() {
-        List<Runnable> queue = new ArrayList<>();
-        AtomicInteger started = new AtomicInteger();
-        try (Context.CancellableContext call = Context.current().withCancellation()) {
-            call.run(() -> assertThat(CallDeadlines.supply(started::incrementAndGet, queue::add))
-                    .isNotDone());
-        }
-
-        queue.get(0).run();
-
-        assertThat(started).hasValue(0);
     }
 
     @Test

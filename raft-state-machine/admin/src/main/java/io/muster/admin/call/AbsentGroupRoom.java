@@ -7,15 +7,13 @@ import io.muster.core.state.Group;
 import io.muster.rpc.Callers;
 import io.muster.rpc.transport.ErrorDetails;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
 /**
  * Limits the configs and pools that a certificate with a prefix can leave behind. They count for no tenant, and never expire.
  *
- * @param countingThread a single thread, so that no change slips between another one's count and its write
+ * @param counting has a single permit, so that no change slips between another one's count and its write
  */
-public record AbsentGroupRoom(LocalGroups groups, Executor countingThread) {
+public record AbsentGroupRoom(LocalGroups groups, WorkLimit counting) {
     /** For each prefix and shard. */
     public static final int MAX_ABSENT_GROUPS = 1_000;
 
@@ -25,21 +23,19 @@ public record AbsentGroupRoom(LocalGroups groups, Executor countingThread) {
     }
 
     /** Submits a command that stores something which outlives its group. */
-    public CompletableFuture<Response> submit(Command command, String prefix) {
+    public Response submit(Command command, String prefix) {
         if (prefix.isEmpty()) {
             return groups.submit(command);
         }
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    requireRoom(command.groupId(), prefix);
-                    return groups.submit(command).join();
-                },
-                countingThread);
+        return counting.run(() -> {
+            requireRoom(command.groupId(), prefix);
+            return groups.submit(command);
+        });
     }
 
     /** A group that exists needs room for its first configs or pools too. */
     private void requireRoom(String groupId, String prefix) {
-        Group group = groups.snapshot(groupId).join().snapshot().group();
+        Group group = groups.snapshot(groupId).snapshot().group();
         if (!group.configs().isEmpty() || !group.pools().isEmpty()) {
             return;
         }

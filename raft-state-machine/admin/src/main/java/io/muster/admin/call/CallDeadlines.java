@@ -4,14 +4,8 @@ import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Deadline;
 import io.grpc.Status;
-import io.muster.support.Futures;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Keeps work within the deadline of the current call. Needs the call's gRPC context. */
 public final class CallDeadlines {
@@ -19,13 +13,8 @@ public final class CallDeadlines {
 
     /** What is left of the caller's time, or {@code otherwiseMillis} if it set no deadline. */
     public static long remainingMillis(long otherwiseMillis) {
-        return countdown(otherwiseMillis).getAsLong();
-    }
-
-    /** As {@link #remainingMillis}, for later steps on any thread. */
-    public static LongSupplier countdown(long otherwiseMillis) {
         Deadline deadline = Context.current().getDeadline();
-        return () -> deadline == null ? otherwiseMillis : deadline.timeRemaining(TimeUnit.MILLISECONDS);
+        return deadline == null ? otherwiseMillis : deadline.timeRemaining(TimeUnit.MILLISECONDS);
     }
 
     /** How long to wait for a part that the answer can do without. Leaves a fifth of the caller's time for the answer. */
@@ -39,9 +28,12 @@ public final class CallDeadlines {
     }
 
     /** A shard's part of a list, or {@code missing} if that part fails or leaves too little time for the answer. */
-    public static <T> CompletableFuture<T> partOr(CompletableFuture<T> part, T missing) {
-        return part.orTimeout(partMillis(remainingMillis(LeaderCalls.TIMEOUT_MILLIS)), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> missing);
+    public static <T> T partOr(Supplier<T> part, T missing) {
+        try {
+            return CallThreads.within(partMillis(remainingMillis(LeaderCalls.TIMEOUT_MILLIS)), part);
+        } catch (RuntimeException _) {
+            return missing;
+        }
     }
 
     /** How long to wait for the brokers, where their silence must not make this node look slow. */
@@ -55,25 +47,5 @@ public final class CallDeadlines {
         if (ended != null) {
             throw ended.asRuntimeException();
         }
-    }
-
-    /** Queues slow work. It does not start if the caller has given up by then. */
-    public static <T> CompletableFuture<T> supply(Supplier<T> work, Executor threads) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    requireNotCancelled();
-                    return work.get();
-                },
-                Context.currentContextExecutor(threads));
-    }
-
-    /** Runs a later step in the current call's context, on whichever thread completes the step before. */
-    public static Executor sameCall() {
-        return Context.current().fixedContextExecutor(Runnable::run);
-    }
-
-    /** The results of calls that run side by side, in their order. */
-    public static <T> CompletableFuture<List<T>> all(Stream<CompletableFuture<T>> calls) {
-        return Futures.all(calls.toList());
     }
 }

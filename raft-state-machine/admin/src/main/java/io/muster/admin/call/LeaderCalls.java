@@ -1,5 +1,7 @@
 package io.muster.admin.call;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import com.google.protobuf.Message;
 import com.google.rpc.ResourceInfo;
 import io.grpc.Channel;
@@ -14,8 +16,6 @@ import io.muster.session.ShardLeadership;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Routes an operator's request to the leader of its shard, which may be this node. */
@@ -23,8 +23,7 @@ public record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peer
     /** For callers that set no deadline. */
     public static final long TIMEOUT_MILLIS = 15_000;
 
-    private static final Executor NEXT_LEADER_CHECK =
-            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final long LEADER_CHECK_MILLIS = 200;
 
     /** Throws INVALID_ARGUMENT for an id that Kafka's protocol cannot carry. */
     public int shardOf(String groupId) {
@@ -42,15 +41,13 @@ public record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peer
     }
 
     /** As {@link #ask}, at the leader of the group that the request names in its field {@code group_id}. */
-    public <Q extends Message, A> CompletableFuture<A> askForGroup(
-            MethodDescriptor<Q, A> method, Q request, Function<Q, CompletableFuture<A>> here) {
+    public <Q extends Message, A> A askForGroup(MethodDescriptor<Q, A> method, Q request, Function<Q, A> here) {
         Object groupId = request.getField(request.getDescriptorForType().findFieldByName("group_id"));
         return ask(method, shardOf((String) groupId), request, here);
     }
 
     /** Answers one request at the leader of a shard; UNAVAILABLE if it has none. Needs the call's gRPC context. */
-    public <Q extends Message, A> CompletableFuture<A> ask(
-            MethodDescriptor<Q, A> method, int shard, Q request, Function<Q, CompletableFuture<A>> here) {
+    public <Q extends Message, A> A ask(MethodDescriptor<Q, A> method, int shard, Q request, Function<Q, A> here) {
         requireShard(shard);
         CallDeadlines.requireNotCancelled();
         ShardLeadership leadership = shards.leadership(shard);
@@ -59,7 +56,7 @@ public record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peer
         }
         String leader = leadership.leaderId();
         if (isForwarded(request) || leader.isEmpty() || leader.equals(self.nodeId())) {
-            return CompletableFuture.failedFuture(noLeader(shard));
+            throw noLeader(shard);
         }
         CompletableFuture<A> answer = peers.ask(
                 leader,
@@ -67,26 +64,17 @@ public record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peer
                 Level4Forwarding.marked(request, shard),
                 CallDeadlines.remainingMillis(TIMEOUT_MILLIS),
                 ForwardingHeader.of(shard));
-        if (method.isSafe()) {
-            failOnLeaderChange(leadership, answer);
+        // A read does not wait for a silent leader that has been replaced.
+        while (method.isSafe() && !CallThreads.isDoneWithin(answer, LEADER_CHECK_MILLIS)) {
+            if (!shards.leadership(shard).leaderId().equals(leader)) {
+                throw noLeader(shard);
+            }
         }
-        return answer.exceptionally(failure -> {
-            throw forwardingError(leadership, failure);
-        });
-    }
-
-    /** A read does not wait for a silent leader that has been replaced. */
-    private void failOnLeaderChange(ShardLeadership asked, CompletableFuture<?> answer) {
-        NEXT_LEADER_CHECK.execute(() -> {
-            if (answer.isDone()) {
-                return;
-            }
-            if (shards.leadership(asked.shard()).leaderId().equals(asked.leaderId())) {
-                failOnLeaderChange(asked, answer);
-            } else {
-                answer.completeExceptionally(noLeader(asked.shard()));
-            }
-        });
+        try {
+            return await(answer);
+        } catch (RuntimeException e) {
+            throw forwardingError(leadership, e);
+        }
     }
 
     public static StatusRuntimeException noLeader(int shard) {

@@ -1,5 +1,7 @@
 package io.muster.admin.call;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import io.muster.core.LeaderSnapshot;
 import io.muster.core.message.Command;
 import io.muster.core.message.Response;
@@ -10,23 +12,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * How an admin call reads and changes a group once it has reached the group's leader. A refusal becomes gRPC's status. The futures
- * may complete on the shard's thread, so a caller moves long work to a thread of its own.
- */
+/** How an admin call reads and changes a group once it has reached the group's leader. It waits for the shard, and throws a refusal as gRPC's status. */
 public record LocalGroups(LocalNode node, LeaderCalls leaders) {
     /** The group need not exist. Fails with NO_LEADER if this node cannot confirm that it leads. */
-    public CompletableFuture<LeaderSnapshot> snapshot(String groupId) {
-        return snapshotIfLeader(groupId)
-                .thenApply(found -> found.orElseThrow(() -> LeaderCalls.noLeader(leaders.shardOf(groupId))));
+    public LeaderSnapshot snapshot(String groupId) {
+        return snapshotIfLeader(groupId).orElseThrow(() -> LeaderCalls.noLeader(leaders.shardOf(groupId)));
     }
 
     /** For a call that can do without the snapshot. */
-    public CompletableFuture<Optional<LeaderSnapshot>> snapshotIfLeader(String groupId) {
-        return queries(groupId).snapshot(groupId);
+    public Optional<LeaderSnapshot> snapshotIfLeader(String groupId) {
+        return await(queries(groupId).snapshot(groupId));
     }
 
-    /** Fails unless the group exists. */
+    /** Fails unless the group exists. Returns at once, because the watch thread calls it too. */
     public CompletableFuture<GroupObservation> observe(String groupId) {
         return queries(groupId).observe(groupId).thenApply(seen -> {
             requireDone(seen.inspection(), groupId);
@@ -44,8 +42,10 @@ public record LocalGroups(LocalNode node, LeaderCalls leaders) {
         return queries(groupId).absentGroupsWithConfigs(idPrefix);
     }
 
-    public CompletableFuture<Response> submit(Command command) {
-        return leaders.shards().submit(command).thenApply(response -> requireDone(response, command.groupId()));
+    /** Submits nothing for a call that has ended, which may have cut short the checks that come before the command. */
+    public Response submit(Command command) {
+        CallDeadlines.requireNotCancelled();
+        return requireDone(await(leaders.shards().submit(command)), command.groupId());
     }
 
     /** Returns the response, or throws its status if it is a refusal. */

@@ -1,11 +1,15 @@
 package io.muster.admin.groups;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import io.grpc.Status;
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.LocalGroups;
 import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.explain.Explanations;
 import io.muster.admin.explain.WhatIf;
 import io.muster.admin.health.ForeignClaimSearch;
@@ -27,13 +31,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Answers ExplainGroup, ListRefusals and WhatIf. A shard's thread only hands out a snapshot; the work is done on a thread of these calls.
+ * Answers ExplainGroup, ListRefusals and WhatIf. A shard's thread only hands out a snapshot.
  *
- * @param assignorThread runs WhatIf, because an assignor may take seconds
+ * @param assignorLimit for WhatIf alone, because an assignor may take seconds
  */
 public record ExplainCalls(
         LocalGroups groups,
@@ -42,8 +44,8 @@ public record ExplainCalls(
         HealthCalls health,
         TopicDriftCalls drifts,
         ForeignClaimSearch foreignClaims,
-        Executor explainThread,
-        Executor assignorThread) {
+        WorkLimit explainLimit,
+        WorkLimit assignorLimit) {
     private static final long MIN_LAG_TIMEOUT_MILLIS = 3_000;
 
     public void addTo(MethodTable methods) {
@@ -52,56 +54,35 @@ public record ExplainCalls(
                 .addForGroup(AdminServiceGrpc.getWhatIfMethod(), this::whatIf);
     }
 
-    private CompletableFuture<GroupExplanation> explain(GroupRequest request) {
-        CompletableFuture<GroupExplanation> ofLeader = leaders.askForGroup(
-                AdminServiceGrpc.getExplainGroupMethod(),
-                request,
-                led -> groups.snapshot(led.getGroupId())
-                        .thenComposeAsync(
-                                leader -> CallDeadlines.supply(() -> begin(leader), explainThread),
-                                CallDeadlines.sameCall())
-                        .thenCompose(Begun::completed)
-                        .thenComposeAsync(
-                                found -> foreignClaims.explain(found, CallDeadlines.brokersMillis()),
-                                CallDeadlines.sameCall()));
+    private GroupExplanation explain(GroupRequest request) {
+        GroupExplanation ofLeader =
+                leaders.askForGroup(AdminServiceGrpc.getExplainGroupMethod(), request, this::explainHere);
         return LeaderCalls.isForwarded(request)
                 ? ofLeader
-                : ofLeader.thenComposeAsync(
-                                found -> health.withBrokers(request, found, isBlank(found)), CallDeadlines.sameCall())
-                        .thenComposeAsync(explanation -> complete(request, explanation), CallDeadlines.sameCall());
+                : complete(request, health.withBrokers(request, ofLeader, isBlank(ofLeader)));
     }
 
-    /** The leader's explanation, while the brokers are asked about the internal topics, or about the offsets of a group that is gone. */
-    private record Begun(
-            CompletableFuture<TopicDrift> drift,
-            CompletableFuture<Optional<AdminWire.GroupLagResponse>> vanished,
-            GroupExplanation explanation) {
-        CompletableFuture<GroupExplanation> completed() {
-            return drift.thenApply(found -> Explanations.withDrift(explanation, found))
-                    .thenCombine(
-                            vanished,
-                            (known, lag) -> lag.map(last -> Explanations.withSkips(known, last))
-                                    .orElse(known));
-        }
+    /** Meanwhile the brokers are asked about the internal topics, or about the offsets of a group that is gone. */
+    private GroupExplanation explainHere(GroupRequest request) {
+        LeaderSnapshot leader = groups.snapshot(request.getGroupId());
+        CompletableFuture<TopicDrift> drift = CallThreads.start(() -> drifts.of(leader.snapshot()));
+        CompletableFuture<Optional<AdminWire.GroupLagResponse>> vanished =
+                CallThreads.start(() -> health.lags().ofVanished(leader.snapshot()));
+        GroupExplanation known = Explanations.withDrift(explainLimit.run(() -> Explanations.of(leader)), await(drift));
+        GroupExplanation found =
+                await(vanished).map(last -> Explanations.withSkips(known, last)).orElse(known);
+        return await(foreignClaims.explain(found, CallDeadlines.brokersMillis()));
     }
 
-    private Begun begin(LeaderSnapshot leader) {
-        return new Begun(
-                drifts.of(leader.snapshot()), health.lags().ofVanished(leader.snapshot()), Explanations.of(leader));
-    }
-
-    private CompletableFuture<GroupExplanation> complete(GroupRequest request, GroupExplanation ofLeader) {
+    private GroupExplanation complete(GroupRequest request, GroupExplanation ofLeader) {
         GroupExplanation explanation = Explanations.withRefusals(ofLeader, refusalsOf(request.getGroupId()));
         if (explanation.getType() != AdminWire.GroupType.GROUP_TYPE_UNSPECIFIED) {
-            return health.lag(request)
-                    .orTimeout(lagTimeoutMillis(), TimeUnit.MILLISECONDS)
-                    .handle((lag, failure) ->
-                            lag != null ? Explanations.withLag(explanation, lag) : withoutLag(explanation, failure));
+            return withLag(request, explanation);
         }
         if (isBlank(explanation)) {
             throw notFound(request.getGroupId());
         }
-        return CompletableFuture.completedFuture(explanation);
+        return explanation;
     }
 
     /** Whether nothing is known of a group that Muster does not have. */
@@ -115,20 +96,25 @@ public record ExplainCalls(
         return CallDeadlines.partMillis(Math.max(MIN_LAG_TIMEOUT_MILLIS, CallDeadlines.remainingMillis(0) / 6));
     }
 
-    private static GroupExplanation withoutLag(GroupExplanation explanation, Throwable failure) {
-        String reason = Objects.requireNonNullElse(
-                Status.fromThrowable(failure).getDescription(), "the brokers did not answer in time");
-        return explanation.toBuilder()
-                .addGaps("The lag is unknown: " + reason + ".")
-                .build();
+    private GroupExplanation withLag(GroupRequest request, GroupExplanation explanation) {
+        AdminWire.GroupLagResponse lag;
+        try {
+            lag = CallThreads.within(lagTimeoutMillis(), () -> health.lag(request));
+        } catch (RuntimeException e) {
+            String reason = Objects.requireNonNullElse(
+                    Status.fromThrowable(e).getDescription(), "the brokers did not answer in time");
+            return explanation.toBuilder()
+                    .addGaps("The lag is unknown: " + reason + ".")
+                    .build();
+        }
+        return health.lags().limit().run(() -> Explanations.withLag(explanation, lag));
     }
 
-    private CompletableFuture<ListRefusalsResponse> listRefusals(GroupRequest request) {
+    private ListRefusalsResponse listRefusals(GroupRequest request) {
         var _ = leaders.shardOf(request.getGroupId()); // validates the id
-
-        return CompletableFuture.completedFuture(ListRefusalsResponse.newBuilder()
+        return ListRefusalsResponse.newBuilder()
                 .addAllRefusals(refusalsOf(request.getGroupId()))
-                .build());
+                .build();
     }
 
     private List<AdminWire.Refusal> refusalsOf(String groupId) {
@@ -137,23 +123,17 @@ public record ExplainCalls(
                 .toList();
     }
 
-    private CompletableFuture<WhatIfResponse> whatIf(WhatIfRequest request) {
-        GroupRequest any = GroupRequest.newBuilder()
+    private WhatIfResponse whatIf(WhatIfRequest request) {
+        LeaderSnapshot leader = groups.snapshot(request.getGroupId());
+        if (!leader.snapshot().group().typed().isEmpty()
+                || !health.brokerGroups().findsAll()) {
+            return assignorLimit.run(() -> whatIf(leader, request));
+        }
+        AdminWire.GroupDetails group = health.describe(GroupRequest.newBuilder()
                 .setGroupId(request.getGroupId())
                 .setIncludeClassic(true)
-                .build();
-        return groups.snapshot(request.getGroupId())
-                .thenComposeAsync(
-                        leader -> !leader.snapshot().group().typed().isEmpty()
-                                        || !health.brokerGroups().findsAll()
-                                ? CallDeadlines.supply(() -> whatIf(leader, request), assignorThread)
-                                : health.describe(any)
-                                        .thenApplyAsync(
-                                                group -> group.hasMigration()
-                                                        ? whatIf(leader, group, request)
-                                                        : whatIf(leader, request),
-                                                assignorThread),
-                        CallDeadlines.sameCall());
+                .build());
+        return assignorLimit.run(() -> group.hasMigration() ? whatIf(leader, group, request) : whatIf(leader, request));
     }
 
     private WhatIfResponse whatIf(LeaderSnapshot absent, AdminWire.GroupDetails group, WhatIfRequest request) {

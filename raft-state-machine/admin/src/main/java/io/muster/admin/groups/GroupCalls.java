@@ -1,10 +1,12 @@
 package io.muster.admin.groups;
 
-import io.grpc.Context;
+import static io.muster.admin.call.CallThreads.await;
+
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.LocalGroups;
 import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.steering.StartOffsets;
 import io.muster.core.LeaderSnapshot;
 import io.muster.core.group.MemberSelection;
@@ -23,6 +25,7 @@ import io.muster.rpc.proto.AdminWire.GroupHistoryResponse;
 import io.muster.rpc.proto.AdminWire.GroupRequest;
 import io.muster.rpc.proto.AdminWire.GroupResponse;
 import io.muster.rpc.proto.AdminWire.StartOffset;
+import io.muster.runtime.query.GroupObservation;
 import io.muster.wire.AdminGroupCodec;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +33,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/**
- * Answers the admin calls that read or change one group.
- *
- * @param encoder takes the search for members off the shards' threads
- */
+/** Answers the admin calls that read or change one group. */
 public record GroupCalls(
-        String nodeId, LocalGroups groups, LeaderCalls leaders, StartOffsets startOffsets, Executor encoder) {
+        String nodeId, LocalGroups groups, LeaderCalls leaders, StartOffsets startOffsets, WorkLimit limit) {
     public void addTo(MethodTable methods) {
         methods.addForGroup(AdminServiceGrpc.getGroupHistoryMethod(), this::history)
                 .addForGroup(AdminServiceGrpc.getDeleteGroupMethod(), change(GroupCommand.Delete::new))
@@ -47,15 +46,22 @@ public record GroupCalls(
                 .addForGroup(AdminServiceGrpc.getThawGroupMethod(), change(OperatorCommand.Thaw::new));
     }
 
-    /** Reads a group whose shard this node leads, and encodes it on the given thread. */
+    /** Reads a group whose shard this node leads. */
+    GroupDetails describeHere(String groupId) {
+        GroupObservation seen = await(groups.observe(groupId));
+        return limit.run(() -> encode(groupId, seen));
+    }
+
+    /** The same for a watch, which has a thread of its own to encode on. Returns at once. */
     public CompletableFuture<GroupDetails> describeHere(String groupId, Executor thread) {
-        return groups.observe(groupId)
-                .thenApplyAsync(
-                        seen -> AdminGroupCodec.encode(seen)
-                                .setShard(leaders.shardOf(groupId))
-                                .setLeaderId(nodeId)
-                                .build(),
-                        thread);
+        return groups.observe(groupId).thenApplyAsync(seen -> encode(groupId, seen), thread);
+    }
+
+    private GroupDetails encode(String groupId, GroupObservation seen) {
+        return AdminGroupCodec.encode(seen)
+                .setShard(leaders.shardOf(groupId))
+                .setLeaderId(nodeId)
+                .build();
     }
 
     /** See {@link LocalGroups#watch}. */
@@ -63,20 +69,19 @@ public record GroupCalls(
         return groups.watch(groupId, changed);
     }
 
-    private CompletableFuture<GroupHistoryResponse> history(GroupRequest request) {
-        return groups.submit(new OperatorCommand.History(request.getGroupId()))
-                .thenApply(history -> GroupHistoryResponse.newBuilder()
-                        .addAllEntries(AdminGroupCodec.encode(((Response.GroupHistory) history).entries()))
-                        .build());
+    private GroupHistoryResponse history(GroupRequest request) {
+        var history = (Response.GroupHistory) groups.submit(new OperatorCommand.History(request.getGroupId()));
+        return GroupHistoryResponse.newBuilder()
+                .addAllEntries(AdminGroupCodec.encode(history.entries()))
+                .build();
     }
 
-    private CompletableFuture<GroupResponse> removeMember(AdminWire.RemoveMemberRequest request) {
-        return groups.snapshotIfLeader(request.getGroupId())
-                .thenComposeAsync(
-                        leader -> startOffsets.around(
-                                new GroupCommand.RemoveMembers(request.getGroupId(), named(request, leader), true),
-                                StartOffset.START_OFFSET_UNSPECIFIED),
-                        Context.current().fixedContextExecutor(encoder));
+    private GroupResponse removeMember(AdminWire.RemoveMemberRequest request) {
+        Optional<LeaderSnapshot> leader = groups.snapshotIfLeader(request.getGroupId());
+        List<MemberKey> members = limit.run(() -> named(request, leader));
+        return startOffsets.around(
+                new GroupCommand.RemoveMembers(request.getGroupId(), members, true),
+                StartOffset.START_OFFSET_UNSPECIFIED);
     }
 
     /** A name that finds nobody goes to the decision as it is, which answers with the right error. */
@@ -100,15 +105,17 @@ public record GroupCalls(
                 .toList();
     }
 
-    private CompletableFuture<GroupResponse> freeze(AdminWire.FreezeGroupRequest request) {
+    private GroupResponse freeze(AdminWire.FreezeGroupRequest request) {
         return startOffsets.around(
                 new OperatorCommand.Freeze(
                         request.getGroupId(), request.getDurationMillis(), request.getKeepLost(), request.getNote()),
                 request.getStartOffset());
     }
 
-    private Function<GroupRequest, CompletableFuture<GroupResponse>> change(Function<String, Command> ofGroupId) {
-        return request -> groups.submit(ofGroupId.apply(request.getGroupId()))
-                .thenApply(done -> GroupResponse.getDefaultInstance());
+    private Function<GroupRequest, GroupResponse> change(Function<String, Command> ofGroupId) {
+        return request -> {
+            groups.submit(ofGroupId.apply(request.getGroupId()));
+            return GroupResponse.getDefaultInstance();
+        };
     }
 }

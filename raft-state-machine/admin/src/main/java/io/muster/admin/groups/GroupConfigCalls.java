@@ -11,7 +11,6 @@ import io.muster.core.assignor.task.TaskAssignors;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.GroupCommand;
-import io.muster.core.message.Response;
 import io.muster.core.state.GroupConfigUpdates;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.GroupError;
@@ -30,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Describes and alters group configs at the group's leader, whose defaults and bounds are the ones in force. */
@@ -43,7 +41,7 @@ public record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, AbsentGr
                 .add(AdminServiceGrpc.getAlterGroupConfigsMethod(), this::alter);
     }
 
-    private CompletableFuture<GroupResponse> alter(AlterGroupConfigsRequest request) {
+    private GroupResponse alter(AlterGroupConfigsRequest request) {
         // Only the first node sees the caller's certificate, so this check cannot wait for the leader.
         if (Callers.isLimited()) {
             request.getChangesList().forEach(GroupConfigCalls::requireNoEffectOnOthers);
@@ -55,35 +53,29 @@ public record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, AbsentGr
                                 .setLimitedPrefix(AbsentGroupRoom.prefixOf(request.getGroupId()))
                                 .build()
                         : request,
-                led -> withKnownAssignor(decode(led))
-                        .thenCompose(alter -> submit(alter, led.getLimitedPrefix()))
-                        .thenApply(done -> GroupResponse.getDefaultInstance()));
+                this::alterHere);
+    }
+
+    private GroupResponse alterHere(AlterGroupConfigsRequest request) {
+        GroupCommand.AlterConfigs alter = decode(request);
+        alter.changes()
+                .getOrDefault(GroupConfigs.STREAMS_ASSIGNOR_NAME, Optional.empty())
+                .ifPresent(name -> requireAssignor(alter.groupId(), name.trim()));
+        boolean onlyDeletes = alter.changes().values().stream().allMatch(Optional::isEmpty);
+        room.submit(alter, onlyDeletes ? "" : request.getLimitedPrefix());
+        return GroupResponse.getDefaultInstance();
     }
 
     /** The decision would answer in Kafka's words, which name only Kafka's assignor. */
-    private CompletableFuture<GroupCommand.AlterConfigs> withKnownAssignor(GroupCommand.AlterConfigs alter) {
-        Optional<String> name = alter.changes()
-                .getOrDefault(GroupConfigs.STREAMS_ASSIGNOR_NAME, Optional.empty())
-                .map(String::trim);
-        if (name.isEmpty()) {
-            return CompletableFuture.completedFuture(alter);
+    private void requireAssignor(String groupId, String name) {
+        AssignorChoice<?> choice =
+                TaskAssignors.of(groups.snapshot(groupId).snapshot().context().config());
+        if (!choice.offers(name)) {
+            throw ErrorDetails.error(
+                    Status.INVALID_ARGUMENT.withDescription(GroupConfigUpdates.unknownAssignor(name, choice.names())),
+                    GroupError.INVALID_CONFIG.name(),
+                    ErrorDetails.resource("group", groupId));
         }
-        return groups.snapshot(alter.groupId()).thenApply(leader -> {
-            AssignorChoice<?> choice =
-                    TaskAssignors.of(leader.snapshot().context().config());
-            if (!choice.offers(name.get())) {
-                throw ErrorDetails.error(
-                        Status.INVALID_ARGUMENT.withDescription(
-                                GroupConfigUpdates.unknownAssignor(name.get(), choice.names())),
-                        GroupError.INVALID_CONFIG.name(),
-                        ErrorDetails.resource("group", alter.groupId()));
-            }
-            return alter;
-        });
-    }
-
-    private CompletableFuture<Response> submit(GroupCommand.AlterConfigs alter, String limitedPrefix) {
-        return room.submit(alter, alter.changes().values().stream().allMatch(Optional::isEmpty) ? "" : limitedPrefix);
     }
 
     private static void requireNoEffectOnOthers(Change change) {
@@ -136,8 +128,8 @@ public record GroupConfigCalls(LocalGroups groups, LeaderCalls leaders, AbsentGr
         });
     }
 
-    private CompletableFuture<DescribeGroupConfigsResponse> describe(GroupRequest request) {
-        return groups.snapshot(request.getGroupId()).thenApply(leader -> encode(leader.snapshot()));
+    private DescribeGroupConfigsResponse describe(GroupRequest request) {
+        return encode(groups.snapshot(request.getGroupId()).snapshot());
     }
 
     private static DescribeGroupConfigsResponse encode(GroupSnapshot snapshot) {

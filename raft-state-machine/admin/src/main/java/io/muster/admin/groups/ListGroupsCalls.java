@@ -1,11 +1,15 @@
 package io.muster.admin.groups;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import io.grpc.Status;
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.ForwardingHeader;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.LocalNode;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.finding.ForeignClaimFindings;
 import io.muster.admin.health.ForeignClaimSearch;
 import io.muster.admin.health.GroupOrder;
@@ -45,68 +49,63 @@ public record ListGroupsCalls(
         LeaderCalls leaders,
         SampledGroups samples,
         ForeignClaimSearch foreignClaims,
-        boolean allGroups) {
+        boolean allGroups,
+        WorkLimit limit) {
     private static final AdminWire.GroupType CLASSIC = AdminWire.GroupType.GROUP_TYPE_CLASSIC;
     private static final int MAX_PREFIXES_TO_ASK = 8;
 
-    public CompletableFuture<ListGroupsResponse> list(ListGroupsRequest asked) {
+    public ListGroupsResponse list(ListGroupsRequest asked) {
         ListGroupsRequest request = asked.toBuilder()
                 .clearIncludeWatched()
                 .setIncludeClassic(asked.getIncludeClassic() || (allGroups && asked.getIncludeWatched()))
                 .build();
         GroupSelection selection = selection(request);
         GroupScope scope = Callers.groups();
-        IntFunction<CompletableFuture<ListGroupsResponse>> part =
+        IntFunction<ListGroupsResponse> part =
                 shard -> scope.isLimited() ? ofShardWithin(scope, shard, request) : ofShard(shard, request, selection);
         OptionalInt forwarded = ForwardingHeader.shardOf(request);
         if (forwarded.isPresent()) {
             return part.apply(forwarded.getAsInt());
         }
-        Stream<CompletableFuture<ListGroupsResponse>> parts = IntStream.range(0, shards.count())
-                .mapToObj(shard -> CallDeadlines.partOr(
-                        part.apply(shard),
+        List<ListGroupsResponse> parts = CallThreads.all(
+                IntStream.range(0, shards.count()).boxed(),
+                shard -> CallDeadlines.partOr(
+                        () -> part.apply(shard),
                         ListGroupsResponse.newBuilder().addMissingShards(shard).build()));
-        return CallDeadlines.all(parts).thenApply(all -> merge(all, request));
+        return limit.run(() -> merge(parts, request));
     }
 
     /** Up to one group more than a page holds, which shows whether another page follows. */
-    private CompletableFuture<ListGroupsResponse> ofShard(
-            int shard, ListGroupsRequest request, GroupSelection selection) {
-        return leaders.ask(
-                        AdminServiceGrpc.getListGroupsMethod(),
-                        shard,
-                        request,
-                        led -> node.leader(shard)
-                                .listGroups(selection)
-                                .thenCombine(
-                                        foreign(shard, request),
-                                        (owned, foreign) -> join(shard, owned, foreign, request)))
-                .thenApply(part -> {
-                    if (!part.getTopic().equals(request.getTopic())) {
-                        throw Status.UNIMPLEMENTED
-                                .withDescription("the leader is too old to filter by topic")
-                                .asRuntimeException();
-                    }
-                    return part;
-                });
+    private ListGroupsResponse ofShard(int shard, ListGroupsRequest request, GroupSelection selection) {
+        ListGroupsResponse part = leaders.ask(AdminServiceGrpc.getListGroupsMethod(), shard, request, _ -> {
+            CompletableFuture<List<GroupSummary>> listed = node.leader(shard).listGroups(selection);
+            List<GroupListing> foreign = foreign(shard, request);
+            List<GroupSummary> owned = await(listed);
+            return limit.run(() -> join(shard, owned, foreign, request));
+        });
+        if (!part.getTopic().equals(request.getTopic())) {
+            throw Status.UNIMPLEMENTED
+                    .withDescription("the leader is too old to filter by topic")
+                    .asRuntimeException();
+        }
+        return part;
     }
 
     /**
      * As {@link #ofShard}, for a limited caller. The leader answers this node, and may be too old to know limits. So this node fetches all
      * of the caller's groups, takes nothing else from the answers, and makes the page and the counts itself.
      */
-    private CompletableFuture<ListGroupsResponse> ofShardWithin(
-            GroupScope scope, int shard, ListGroupsRequest request) {
+    private ListGroupsResponse ofShardWithin(GroupScope scope, int shard, ListGroupsRequest request) {
         leaders.requireShard(shard);
-        Stream<CompletableFuture<ListGroupsResponse>> answers = prefixesToAsk(scope, shard).stream()
+        Stream<ListGroupsRequest> requests = prefixesToAsk(scope, shard).stream()
                 .map(prefix -> ListGroupsRequest.newBuilder()
                         .setIdPrefix(prefix)
                         .setTopic(request.getTopic())
                         .setIncludeClassic(includesClassic(request) || needsHealth(request))
                         .setIncludeHealth(needsHealth(request))
-                        .build())
-                .map(all -> ofShard(shard, all, selection(all)));
-        return CallDeadlines.all(answers).thenApply(all -> {
+                        .build());
+        List<ListGroupsResponse> all = CallThreads.all(requests, each -> ofShard(shard, each, selection(each)));
+        return limit.run(() -> {
             Map<String, GroupListing> byId = new HashMap<>();
             all.stream()
                     .flatMap(answer -> answer.getGroupsList().stream())
@@ -136,10 +135,10 @@ public record ListGroupsCalls(
         return prefixes.size() > MAX_PREFIXES_TO_ASK ? List.of("") : prefixes;
     }
 
-    private CompletableFuture<List<GroupListing>> foreign(int shard, ListGroupsRequest request) {
+    private List<GroupListing> foreign(int shard, ListGroupsRequest request) {
         return includesClassic(request) || request.getIllOnly()
-                ? foreignClaims.listings(shard, CallDeadlines.brokersMillis())
-                : CompletableFuture.completedFuture(List.of());
+                ? await(foreignClaims.listings(shard, CallDeadlines.brokersMillis()))
+                : List.of();
     }
 
     private static boolean includesClassic(ListGroupsRequest request) {

@@ -1,8 +1,9 @@
 package io.muster.admin.groups;
 
-import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.health.Liveness;
 import io.muster.admin.health.Liveness.Answer;
 import io.muster.admin.health.Liveness.Probe;
@@ -13,12 +14,11 @@ import io.muster.rpc.proto.AdminWire.ListLivenessRequest;
 import io.muster.rpc.proto.AdminWire.ListLivenessResponse;
 import io.muster.session.ShardLeadership;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,7 +45,7 @@ public final class MemberProbes {
 
     private final LeaderCalls leaders;
     private final SampledGroups samples;
-    private final Executor thread;
+    private final WorkLimit limit;
     private final Map<String, Long> askedAtNanos = new ConcurrentHashMap<>();
     private final Map<Integer, Copy> copies = new ConcurrentHashMap<>();
     private final Set<Integer> refreshing = ConcurrentHashMap.newKeySet();
@@ -57,9 +57,8 @@ public final class MemberProbes {
     /** @param atNanos when it was requested */
     private record Copy(long term, long atNanos, Set<String> asked, Map<String, Liveness> groups) {}
 
-    /** @param thread takes the work on long lists off the threads of gRPC */
-    public MemberProbes(LeaderCalls leaders, SampledGroups samples, Executor thread) {
-        this.thread = thread;
+    public MemberProbes(LeaderCalls leaders, SampledGroups samples, WorkLimit limit) {
+        this.limit = limit;
         this.leaders = leaders;
         this.samples = samples;
     }
@@ -111,44 +110,38 @@ public final class MemberProbes {
                     if (leadership.here() || !isProbed()) {
                         copies.remove(leadership.shard());
                     } else if (refreshing.add(leadership.shard())) {
-                        refresh(leadership, asked.getOrDefault(leadership.shard(), Set.of()));
+                        var _ = CallThreads.start(
+                                        () -> copy(leadership, asked.getOrDefault(leadership.shard(), Set.of())))
+                                .thenAccept(copy -> copies.put(leadership.shard(), copy))
+                                .whenComplete((_, _) -> refreshing.remove(leadership.shard()));
                     }
                 });
     }
 
-    private void refresh(ShardLeadership leadership, Set<String> asked) {
+    private Copy copy(ShardLeadership leadership, Set<String> asked) {
         long atNanos = System.nanoTime();
-        ListLivenessRequest request = ListLivenessRequest.newBuilder()
-                .setShard(leadership.shard())
-                .addAllGroupIds(asked)
-                .build();
-        var _ = CompletableFuture.completedFuture(request)
-                .thenCompose(this::list)
-                .thenAcceptAsync(
-                        response -> copies.put(
-                                leadership.shard(),
-                                new Copy(
-                                        leadership.term(),
-                                        atNanos,
-                                        asked,
-                                        response.getGroupsList().stream()
-                                                .collect(Collectors.toMap(GroupLiveness::getGroupId, Liveness::new)))),
-                        thread)
-                .whenComplete((_, _) -> refreshing.remove(leadership.shard()));
+        List<GroupLiveness> groups = list(ListLivenessRequest.newBuilder()
+                        .setShard(leadership.shard())
+                        .addAllGroupIds(asked)
+                        .build())
+                .getGroupsList();
+        Map<String, Liveness> byId =
+                limit.run(() -> groups.stream().collect(Collectors.toMap(GroupLiveness::getGroupId, Liveness::new)));
+        return new Copy(leadership.term(), atNanos, asked, byId);
     }
 
-    private CompletableFuture<ListLivenessResponse> list(ListLivenessRequest request) {
+    private ListLivenessResponse list(ListLivenessRequest request) {
         return leaders.ask(
                 AdminServiceGrpc.getListLivenessMethod(),
                 request.getShard(),
                 request,
-                led -> CallDeadlines.supply(
-                        () -> ListLivenessResponse.newBuilder()
-                                .addAllGroups(samples.liveness(
-                                        led.getShard(),
-                                        new HashSet<>(led.getGroupIdsList()),
-                                        System.currentTimeMillis()))
-                                .build(),
-                        thread));
+                led -> limit.run(() -> listHere(led)));
+    }
+
+    private ListLivenessResponse listHere(ListLivenessRequest request) {
+        Set<String> asked = new HashSet<>(request.getGroupIdsList());
+        return ListLivenessResponse.newBuilder()
+                .addAllGroups(samples.liveness(request.getShard(), asked, System.currentTimeMillis()))
+                .build();
     }
 }

@@ -1,11 +1,15 @@
 package io.muster.admin.groups;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.ForwardingHeader;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.LocalNode;
 import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.WorkLimit;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
 import io.muster.rpc.proto.AdminWire.LimitTenantRequest;
@@ -17,13 +21,12 @@ import io.muster.runtime.query.TenantUsage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lists and limits tenants. Each shard's leader answers for its own shard. */
-public record TenantCalls(LocalNode node, LeaderCalls leaders) {
+public record TenantCalls(LocalNode node, LeaderCalls leaders, WorkLimit listing) {
     private static final int DEFAULT_TOP = 10;
 
     /** Catches a name without its prefix, which no client would ever have. */
@@ -34,7 +37,7 @@ public record TenantCalls(LocalNode node, LeaderCalls leaders) {
                 .add(AdminServiceGrpc.getLimitTenantMethod(), this::limit);
     }
 
-    private CompletableFuture<ListTenantsResponse> list(ListTenantsRequest request) {
+    private ListTenantsResponse list(ListTenantsRequest request) {
         if (request.getTop() < 0) {
             throw AdminErrors.invalid("top", "top must be 0 or more");
         }
@@ -42,24 +45,30 @@ public record TenantCalls(LocalNode node, LeaderCalls leaders) {
         if (forwarded.isPresent()) {
             return listShard(forwarded.getAsInt(), request);
         }
-        Stream<CompletableFuture<ListTenantsResponse>> parts = allShards()
-                .mapToObj(shard -> CallDeadlines.partOr(
-                        listShard(shard, request),
-                        ListTenantsResponse.newBuilder().addMissingShards(shard).build()));
-        return CallDeadlines.all(parts).thenApply(TenantCalls::merge);
+        return merge(CallThreads.all(
+                allShards().boxed(),
+                shard -> CallDeadlines.partOr(
+                        () -> listShard(shard, request),
+                        ListTenantsResponse.newBuilder().addMissingShards(shard).build())));
     }
 
-    private CompletableFuture<ListTenantsResponse> listShard(int shard, ListTenantsRequest request) {
-        return leaders.ask(AdminServiceGrpc.getListTenantsMethod(), shard, request, led -> {
-            List<TenantUsage> all = node.leader(shard).tenants();
-            ListTenantsResponse.Builder part = ListTenantsResponse.newBuilder();
-            Stream.concat(
-                            TenantUsage.top(all, led.getTop() == 0 ? DEFAULT_TOP : led.getTop()).stream(),
-                            all.stream().filter(tenant -> !tenant.limit().isUnlimited()))
-                    .distinct()
-                    .forEach(tenant -> part.addTenants(encode(shard, tenant)));
-            return CompletableFuture.completedFuture(part.build());
-        });
+    private ListTenantsResponse listShard(int shard, ListTenantsRequest request) {
+        return leaders.ask(
+                AdminServiceGrpc.getListTenantsMethod(),
+                shard,
+                request,
+                led -> listing.run(() -> listHere(shard, led)));
+    }
+
+    private ListTenantsResponse listHere(int shard, ListTenantsRequest request) {
+        List<TenantUsage> all = node.leader(shard).tenants();
+        ListTenantsResponse.Builder part = ListTenantsResponse.newBuilder();
+        Stream.concat(
+                        TenantUsage.top(all, request.getTop() == 0 ? DEFAULT_TOP : request.getTop()).stream(),
+                        all.stream().filter(tenant -> !tenant.limit().isUnlimited()))
+                .distinct()
+                .forEach(tenant -> part.addTenants(encode(shard, tenant)));
+        return part.build();
     }
 
     private static ListTenantsResponse merge(List<ListTenantsResponse> parts) {
@@ -93,7 +102,7 @@ public record TenantCalls(LocalNode node, LeaderCalls leaders) {
     }
 
     /** Asks all shards at once, so that one without a leader does not keep the limit from the others. */
-    private CompletableFuture<LimitTenantResponse> limit(LimitTenantRequest request) {
+    private LimitTenantResponse limit(LimitTenantRequest request) {
         if (!NAME.matcher(request.getTenant()).matches()) {
             throw AdminErrors.invalid(
                     "tenant", "a tenant is a principal such as User:alice, or an address such as /10.0.0.1");
@@ -107,21 +116,16 @@ public record TenantCalls(LocalNode node, LeaderCalls leaders) {
                 request.hasMaxGroups() ? request.getMaxGroups() : TenantLimit.ANY,
                 request.hasMaxMembers() ? request.getMaxMembers() : TenantLimit.ANY);
         OptionalInt forwarded = ForwardingHeader.shardOf(request);
-        return CallDeadlines.all((forwarded.isPresent() ? forwarded.stream() : allShards())
-                        .mapToObj(shard -> limitShard(shard, request, limit)))
-                .thenApply(all -> LimitTenantResponse.getDefaultInstance());
+        IntStream shards = forwarded.isPresent() ? forwarded.stream() : allShards();
+        CallThreads.all(shards.boxed(), shard -> limitShard(shard, request, limit));
+        return LimitTenantResponse.getDefaultInstance();
     }
 
-    private CompletableFuture<LimitTenantResponse> limitShard(
-            int shard, LimitTenantRequest request, TenantLimit limit) {
-        return leaders.ask(
-                AdminServiceGrpc.getLimitTenantMethod(),
-                shard,
-                request,
-                led -> node.leader(shard)
-                        .limitTenant(limit)
-                        .thenApply(AdminErrors::requireDone)
-                        .thenApply(done -> LimitTenantResponse.getDefaultInstance()));
+    private LimitTenantResponse limitShard(int shard, LimitTenantRequest request, TenantLimit limit) {
+        return leaders.ask(AdminServiceGrpc.getLimitTenantMethod(), shard, request, _ -> {
+            AdminErrors.requireDone(await(node.leader(shard).limitTenant(limit)));
+            return LimitTenantResponse.getDefaultInstance();
+        });
     }
 
     private IntStream allShards() {

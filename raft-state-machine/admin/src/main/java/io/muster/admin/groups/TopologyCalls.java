@@ -1,11 +1,11 @@
 package io.muster.admin.groups;
 
-import io.grpc.Context;
 import io.muster.admin.call.AdminErrors;
-import io.muster.admin.call.CallDeadlines;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.LocalGroups;
 import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.WorkLimit;
+import io.muster.admin.report.TopicDrift;
 import io.muster.admin.report.TopologyReport;
 import io.muster.core.GroupSnapshot;
 import io.muster.core.message.OperatorCommand;
@@ -21,15 +21,9 @@ import io.muster.rpc.proto.AdminWire.RollBackTopologyRequest;
 import io.muster.rpc.proto.AdminWire.RollBackTopologyResponse;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
-/**
- * Answers the admin calls about the versions of a Streams group's topology.
- *
- * @param thread compares topologies, which a shard's thread must not do for a reader
- */
-public record TopologyCalls(LocalGroups groups, LeaderCalls leaders, TopicDriftCalls drifts, Executor thread) {
+/** Answers the admin calls about the versions of a Streams group's topology. */
+public record TopologyCalls(LocalGroups groups, LeaderCalls leaders, TopicDriftCalls drifts, WorkLimit limit) {
     public void addTo(MethodTable methods) {
         methods.add(AdminServiceGrpc.getDescribeTopologyMethod(), this::describe)
                 .addForGroup(AdminServiceGrpc.getApproveTopologyMethod(), this::approve)
@@ -37,31 +31,25 @@ public record TopologyCalls(LocalGroups groups, LeaderCalls leaders, TopicDriftC
     }
 
     /** Reads the versions at the group's leader. Needs the call's gRPC context. */
-    CompletableFuture<GroupTopology> describe(DescribeTopologyRequest request) {
+    GroupTopology describe(DescribeTopologyRequest request) {
         if (request.hasFromVersion() != request.hasToVersion()) {
             throw AdminErrors.invalid(
                     request.hasFromVersion() ? "to_version" : "from_version", "name two versions, or none");
         }
-        return leaders.askForGroup(
-                AdminServiceGrpc.getDescribeTopologyMethod(),
-                request,
-                led -> groups.snapshot(led.getGroupId())
-                        .thenComposeAsync(
-                                leader -> report(led, leader.snapshot()),
-                                Context.current().fixedContextExecutor(thread)));
+        return leaders.askForGroup(AdminServiceGrpc.getDescribeTopologyMethod(), request, this::describeHere);
     }
 
-    private CompletableFuture<GroupTopology> report(DescribeTopologyRequest request, GroupSnapshot snapshot) {
-        CallDeadlines.requireNotCancelled();
-        TopologyOverview overview = requireOverview(snapshot);
-        TopologyReport report = new TopologyReport(snapshot, overview);
+    private GroupTopology describeHere(DescribeTopologyRequest request) {
+        GroupSnapshot snapshot = groups.snapshot(request.getGroupId()).snapshot();
+        TopologyOverview overview = limit.run(() -> requireOverview(snapshot));
         if (request.hasFromVersion()) {
             requireVersion(overview, "from_version", request.getFromVersion());
             requireVersion(overview, "to_version", request.getToVersion());
-            return CompletableFuture.completedFuture(
-                    report.comparing(request.getFromVersion(), request.getToVersion()));
+            return limit.run(() ->
+                    new TopologyReport(snapshot, overview).comparing(request.getFromVersion(), request.getToVersion()));
         }
-        return drifts.of(snapshot).thenApplyAsync(report::withDrift, thread);
+        TopicDrift drift = drifts.of(snapshot);
+        return limit.run(() -> new TopologyReport(snapshot, overview).withDrift(drift));
     }
 
     private static void requireVersion(TopologyOverview overview, String field, int number) {
@@ -77,25 +65,24 @@ public record TopologyCalls(LocalGroups groups, LeaderCalls leaders, TopicDriftC
     }
 
     /** Version 0 exists, so a request that names none must not mean it. */
-    private CompletableFuture<GroupResponse> approve(ApproveTopologyRequest request) {
+    private GroupResponse approve(ApproveTopologyRequest request) {
         if (!request.hasVersion()) {
             throw AdminErrors.invalid("version", "name the version to approve");
         }
-        return groups.submit(new OperatorCommand.ApproveTopology(request.getGroupId(), request.getVersion()))
-                .thenApply(done -> GroupResponse.getDefaultInstance());
+        groups.submit(new OperatorCommand.ApproveTopology(request.getGroupId(), request.getVersion()));
+        return GroupResponse.getDefaultInstance();
     }
 
-    private CompletableFuture<RollBackTopologyResponse> rollBack(RollBackTopologyRequest request) {
+    private RollBackTopologyResponse rollBack(RollBackTopologyRequest request) {
         OptionalInt named = request.hasVersion() ? OptionalInt.of(request.getVersion()) : OptionalInt.empty();
-        return groups.submit(new OperatorCommand.RollBackTopology(request.getGroupId(), named))
-                .thenCompose(done -> outcome(request.getGroupId()));
-    }
-
-    /** Never fails. The caller would repeat a failed call, and so go back by two versions. */
-    private CompletableFuture<RollBackTopologyResponse> outcome(String groupId) {
-        return groups.snapshot(groupId)
-                .thenApplyAsync(leader -> outcome(requireOverview(leader.snapshot())), thread)
-                .exceptionally(failure -> RollBackTopologyResponse.getDefaultInstance());
+        groups.submit(new OperatorCommand.RollBackTopology(request.getGroupId(), named));
+        try {
+            GroupSnapshot snapshot = groups.snapshot(request.getGroupId()).snapshot();
+            return limit.run(() -> outcome(requireOverview(snapshot)));
+        } catch (RuntimeException _) {
+            // The caller would repeat a failed call, and so go back by two versions.
+            return RollBackTopologyResponse.getDefaultInstance();
+        }
     }
 
     private static RollBackTopologyResponse outcome(TopologyOverview overview) {

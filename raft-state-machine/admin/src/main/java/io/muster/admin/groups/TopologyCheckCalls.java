@@ -1,15 +1,14 @@
 package io.muster.admin.groups;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static io.muster.admin.call.CallThreads.await;
 
-import io.grpc.Context;
 import io.grpc.Status;
 import io.muster.admin.call.AdminErrors;
-import io.muster.admin.call.CallDeadlines;
 import io.muster.admin.call.LocalGroups;
 import io.muster.admin.call.MethodTable;
 import io.muster.admin.call.NodeEnvironment;
 import io.muster.admin.call.UpstreamErrors;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.check.DescriptionParser;
 import io.muster.admin.check.GroupDeployCheck;
 import io.muster.admin.check.ProcessorGraph;
@@ -28,50 +27,42 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the admin calls that take the description of a topology version that is not deployed yet. */
-public record TopologyCheckCalls(LocalGroups groups, NodeEnvironment environment, Executor thread) {
+public record TopologyCheckCalls(LocalGroups groups, NodeEnvironment environment, WorkLimit limit) {
     public void addTo(MethodTable methods) {
         methods.addForGroup(AdminServiceGrpc.getCheckTopologyMethod(), this::check)
                 .addForGroup(AdminServiceGrpc.getApproveDescribedTopologyMethod(), this::approve);
     }
 
-    private CompletableFuture<TopologyCheck> check(DescribedTopologyRequest request) {
+    private TopologyCheck check(DescribedTopologyRequest request) {
         return prepare(request)
-                .thenCompose(prepared -> prepared.map(check -> askBrokers(request.getGroupId(), check))
-                        .orElseGet(() -> completedFuture(TopologyCheck.newBuilder()
-                                .setVerdict(TopologyCheck.Verdict.VERDICT_COMPATIBLE)
-                                .addGaps("The group has no topology, so the next one is not checked.")
-                                .build())));
+                .map(check -> askBrokers(request.getGroupId(), check))
+                .orElseGet(() -> TopologyCheck.newBuilder()
+                        .setVerdict(TopologyCheck.Verdict.VERDICT_COMPATIBLE)
+                        .addGaps("The group has no topology, so the next one is not checked.")
+                        .build());
     }
 
-    private CompletableFuture<ApproveDescribedTopologyResponse> approve(DescribedTopologyRequest request) {
-        return prepare(request)
-                .thenApply(check -> check.orElseThrow(() -> AdminErrors.invalid(
-                        "group_id", "The group has no topology, so the next one needs no approval.")))
-                .thenCompose(check -> groups.submit(
-                        new OperatorCommand.ApproveDescribedTopology(request.getGroupId(), check.topology())))
-                .thenCompose(done -> prepare(request))
-                .thenApply(check -> {
-                    ApproveDescribedTopologyResponse.Builder response = ApproveDescribedTopologyResponse.newBuilder();
-                    check.flatMap(GroupDeployCheck::version).ifPresent(response::setVersion);
-                    return response.build();
-                });
+    private ApproveDescribedTopologyResponse approve(DescribedTopologyRequest request) {
+        GroupDeployCheck check = prepare(request)
+                .orElseThrow(() -> AdminErrors.invalid(
+                        "group_id", "The group has no topology, so the next one needs no approval."));
+        groups.submit(new OperatorCommand.ApproveDescribedTopology(request.getGroupId(), check.topology()));
+        ApproveDescribedTopologyResponse.Builder response = ApproveDescribedTopologyResponse.newBuilder();
+        prepare(request).flatMap(GroupDeployCheck::version).ifPresent(response::setVersion);
+        return response.build();
     }
 
     /** Empty if the group has no topology. */
-    private CompletableFuture<Optional<GroupDeployCheck>> prepare(DescribedTopologyRequest request) {
-        return groups.snapshot(request.getGroupId())
-                .thenApplyAsync(
-                        leader -> prepare(leader.snapshot(), request.getDescription()),
-                        Context.current().fixedContextExecutor(thread));
+    private Optional<GroupDeployCheck> prepare(DescribedTopologyRequest request) {
+        GroupSnapshot snapshot = groups.snapshot(request.getGroupId()).snapshot();
+        return limit.run(() -> prepare(snapshot, request.getDescription()));
     }
 
     private static Optional<GroupDeployCheck> prepare(GroupSnapshot snapshot, String description) {
-        CallDeadlines.requireNotCancelled();
         TopologyOverview overview = TopologyCalls.requireOverview(snapshot);
         try {
             ProcessorGraph deploy = DescriptionParser.parse(description);
@@ -83,25 +74,21 @@ public record TopologyCheckCalls(LocalGroups groups, NodeEnvironment environment
         }
     }
 
-    private CompletableFuture<TopologyCheck> askBrokers(String groupId, GroupDeployCheck check) {
+    private TopologyCheck askBrokers(String groupId, GroupDeployCheck check) {
         BrokerOffsets offsets = environment.offsets().orElseThrow(TopologyCheckCalls::noBrokers);
-        return countPartitions(check.topics())
-                .thenComposeAsync(
-                        counts -> orUnavailable(offsets.read(groupId, check.partitions(counts)))
-                                .thenApplyAsync(reading -> check.result(counts, reading), thread),
-                        thread);
+        TopicFacts counts = countPartitions(check.topics());
+        BrokerOffsets.Reading reading = orUnavailable(offsets.read(groupId, limit.run(() -> check.partitions(counts))));
+        return limit.run(() -> check.result(counts, reading));
     }
 
-    private CompletableFuture<TopicFacts> countPartitions(Set<String> topics) {
+    private TopicFacts countPartitions(Set<String> topics) {
+        BrokerTopicSettings brokers = environment.topicSettings().orElseThrow(TopologyCheckCalls::noBrokers);
         Map<String, Set<String>> noConfigs = topics.stream()
                 .filter(TopicInfo::isLegalName)
                 .collect(Collectors.toMap(topic -> topic, topic -> Set.of()));
-        return orUnavailable(environment
-                        .topicSettings()
-                        .orElseThrow(TopologyCheckCalls::noBrokers)
-                        .read(noConfigs))
-                .thenApply(found -> TopicFacts.NONE.withPartitions(topics.stream()
-                        .collect(Collectors.toMap(topic -> topic, topic -> partitionCount(topic, found.get(topic))))));
+        Map<String, BrokerTopicSettings.Settings> found = orUnavailable(brokers.read(noConfigs));
+        return TopicFacts.NONE.withPartitions(topics.stream()
+                .collect(Collectors.toMap(topic -> topic, topic -> partitionCount(topic, found.get(topic)))));
     }
 
     /** A topic that cannot be described must not pass for one that has no state. */
@@ -114,12 +101,14 @@ public record TopologyCheckCalls(LocalGroups groups, NodeEnvironment environment
         return settings == null ? 0 : settings.partitions();
     }
 
-    private static <T> CompletableFuture<T> orUnavailable(CompletableFuture<T> answer) {
-        return answer.exceptionally(failure -> {
+    private static <T> T orUnavailable(CompletableFuture<T> answer) {
+        try {
+            return await(answer);
+        } catch (RuntimeException e) {
             throw Status.UNAVAILABLE
-                    .withDescription("The version cannot be checked: " + UpstreamErrors.messageOf(failure))
+                    .withDescription("The version cannot be checked: " + UpstreamErrors.messageOf(e))
                     .asRuntimeException();
-        });
+        }
     }
 
     private static RuntimeException noBrokers() {

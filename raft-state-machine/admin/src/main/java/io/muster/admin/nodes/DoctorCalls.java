@@ -1,10 +1,14 @@
 package io.muster.admin.nodes;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import io.grpc.Status;
 import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.LocalNode;
 import io.muster.admin.call.MethodTable;
 import io.muster.admin.call.NodeEnvironment;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.doctor.ClusterReport;
 import io.muster.admin.doctor.ClusterReport.Sample;
 import io.muster.admin.doctor.Diagnosis;
@@ -19,12 +23,11 @@ import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.session.ConnectedGateways;
 import io.muster.support.MusterVersion;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** The admin calls behind {@code muster doctor}, and the status with its diagnosis. They need no quorum and change nothing. */
 public record DoctorCalls(
@@ -35,45 +38,39 @@ public record DoctorCalls(
         NodeEnvironment environment,
         SampledGroups sampledGroups,
         ForeignClaimSearch foreignClaims,
+        WorkLimit limit,
         long startedNanos) {
     /** The least that a status waits for the facts of a node that has just answered. */
     private static final long QUICK_FACTS_MILLIS = 3_000;
 
     public void addTo(MethodTable methods) {
-        methods.add(
-                        AdminServiceGrpc.getNodeFactsMethod(),
-                        request -> foreignClaims
-                                .facts(CallDeadlines.brokersMillis())
-                                .thenApply(claims -> ownFacts(request).toBuilder()
-                                        .mergeFrom(claims)
-                                        .build()))
+        methods.add(AdminServiceGrpc.getNodeFactsMethod(), this::facts)
                 .add(
                         AdminServiceGrpc.getDiagnoseMethod(),
-                        request -> states.ofAll()
-                                .thenApply(states::clusterOf)
-                                .thenComposeAsync(
-                                        status -> diagnose(status, false, CallDeadlines.partMillis()),
-                                        CallDeadlines.sameCall()))
+                        _ -> diagnose(states.clusterOf(states.ofAll()), false, CallDeadlines.partMillis()))
                 .add(
                         AdminServiceGrpc.getClusterStatusMethod(),
                         request -> request.getDiagnose()
-                                ? withDiagnosis(states.ofCluster(request.getDigests()), false)
+                                ? withDiagnosis(request.getDigests(), false)
                                 : states.ofCluster(request.getDigests()));
     }
 
     /** The status with its diagnosis, cheap enough to ask for every second. */
-    public CompletableFuture<ClusterStatusResponse> poll() {
-        return withDiagnosis(states.ofCluster(false), true);
+    public ClusterStatusResponse poll() {
+        return withDiagnosis(false, true);
     }
 
-    private CompletableFuture<ClusterStatusResponse> withDiagnosis(
-            CompletableFuture<ClusterStatusResponse> answer, boolean cachedGroups) {
+    private ClusterStatusResponse withDiagnosis(boolean digests, boolean cachedGroups) {
         long maxMillis = Math.max(QUICK_FACTS_MILLIS, CallDeadlines.remainingMillis(0) / 20);
-        return answer.thenComposeAsync(
-                status -> diagnose(status, cachedGroups, CallDeadlines.partMillis(maxMillis))
-                        .thenApply(diagnosis ->
-                                status.toBuilder().setDiagnosis(diagnosis).build()),
-                CallDeadlines.sameCall());
+        ClusterStatusResponse status = states.ofCluster(digests);
+        return status.toBuilder()
+                .setDiagnosis(diagnose(status, cachedGroups, CallDeadlines.partMillis(maxMillis)))
+                .build();
+    }
+
+    private NodeFactsResponse facts(NodeFactsRequest request) {
+        NodeFactsResponse claims = await(foreignClaims.facts(CallDeadlines.brokersMillis()));
+        return limit.run(() -> ownFacts(request)).toBuilder().mergeFrom(claims).build();
     }
 
     private NodeFactsResponse ownFacts(NodeFactsRequest request) {
@@ -95,33 +92,31 @@ public record DoctorCalls(
         return facts.build();
     }
 
-    private CompletableFuture<DiagnoseResponse> diagnose(
-            ClusterStatusResponse status, boolean cachedGroups, long timeoutMillis) {
+    private DiagnoseResponse diagnose(ClusterStatusResponse status, boolean cachedGroups, long timeoutMillis) {
         NodeFactsRequest request =
                 NodeFactsRequest.newBuilder().setCachedGroups(cachedGroups).build();
         Map<String, Sample> samples = new ConcurrentHashMap<>();
-        Stream<CompletableFuture<NodeState>> nodes = status.getNodesList().stream()
-                .map(node -> node.getReachable()
-                        ? sample(node, request, timeoutMillis, samples)
-                        : CompletableFuture.completedFuture(node));
-        return CallDeadlines.all(nodes)
-                .thenApply(
-                        all -> status.toBuilder().clearNodes().addAllNodes(all).build())
-                .thenApply(checked -> Diagnosis.of(new ClusterReport(checked, samples)));
+        List<NodeState> nodes = CallThreads.all(
+                status.getNodesList().stream(),
+                node -> node.getReachable() ? sample(node, request, timeoutMillis, samples) : node);
+        return Diagnosis.of(new ClusterReport(
+                status.toBuilder().clearNodes().addAllNodes(nodes).build(), samples));
     }
 
     /** Adds the node's sample. A node that lacks the call is an older one; any other failure makes it unreachable. */
-    private CompletableFuture<NodeState> sample(
+    private NodeState sample(
             NodeState node, NodeFactsRequest request, long timeoutMillis, Map<String, Sample> samples) {
         long sentAtMillis = System.currentTimeMillis();
         long sentNanos = System.nanoTime();
-        return peers.ask(node.getNodeId(), AdminServiceGrpc.getNodeFactsMethod(), request, timeoutMillis)
-                .thenApply(facts -> {
-                    long roundTripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
-                    samples.put(node.getNodeId(), new Sample(facts, sentAtMillis, roundTripMillis));
-                    return node;
-                })
-                .exceptionally(failure -> withoutFacts(node, Status.fromThrowable(failure)));
+        try {
+            NodeFactsResponse facts =
+                    await(peers.ask(node.getNodeId(), AdminServiceGrpc.getNodeFactsMethod(), request, timeoutMillis));
+            long roundTripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
+            samples.put(node.getNodeId(), new Sample(facts, sentAtMillis, roundTripMillis));
+            return node;
+        } catch (RuntimeException e) {
+            return withoutFacts(node, Status.fromThrowable(e));
+        }
     }
 
     private static NodeState withoutFacts(NodeState node, Status status) {

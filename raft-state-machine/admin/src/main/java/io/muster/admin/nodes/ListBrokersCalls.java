@@ -1,5 +1,7 @@
 package io.muster.admin.nodes;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.MethodTable;
 import io.muster.admin.call.UpstreamErrors;
@@ -8,7 +10,6 @@ import io.muster.rpc.proto.AdminWire.ListBrokersResponse;
 import io.muster.session.BrokerListing;
 import io.muster.support.Futures;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Answers ListBrokers. The node that was called asks the brokers, so this needs no quorum.
@@ -20,15 +21,15 @@ public record ListBrokersCalls(Optional<BrokerListing> listing) {
         methods.add(AdminServiceGrpc.getListBrokersMethod(), request -> list());
     }
 
-    CompletableFuture<ListBrokersResponse> list() {
-        return listing.orElseThrow(UpstreamErrors::noUpstream)
-                .read()
-                .exceptionally(cause -> {
-                    throw AdminErrors.refusal(
-                            UpstreamErrors.UPSTREAM_FAILED,
-                            "no broker answers: " + Futures.unwrap(cause).getMessage());
-                })
-                .thenApply(ListBrokersCalls::encode);
+    ListBrokersResponse list() {
+        BrokerListing brokers = listing.orElseThrow(UpstreamErrors::noUpstream);
+        try {
+            return encode(await(brokers.read()));
+        } catch (RuntimeException e) {
+            throw AdminErrors.refusal(
+                    UpstreamErrors.UPSTREAM_FAILED,
+                    "no broker answers: " + Futures.unwrap(e).getMessage());
+        }
     }
 
     private static ListBrokersResponse encode(BrokerListing.Brokers upstream) {

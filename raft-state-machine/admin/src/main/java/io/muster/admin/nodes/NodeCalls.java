@@ -1,10 +1,13 @@
 package io.muster.admin.nodes;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.LocalNode;
 import io.muster.admin.call.MethodTable;
@@ -21,7 +24,6 @@ import io.muster.rpc.transport.ErrorDetails;
 import io.muster.session.NodeIdentity;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -52,45 +54,43 @@ public record NodeCalls(
     }
 
     /** The directory is read before the nodes are asked. If it changes meanwhile, its version makes the proposal fail. */
-    private CompletableFuture<ChangeNodesResponse> change(Function<NodeChangeRules, NodeDirectory> rule) {
+    private ChangeNodesResponse change(Function<NodeChangeRules, NodeDirectory> rule) {
         NodeDirectory current = self.nodes().current();
-        return states.ofAll().thenComposeAsync(all -> change(current, rule, all), CallDeadlines.sameCall());
-    }
-
-    private CompletableFuture<ChangeNodesResponse> change(
-            NodeDirectory current, Function<NodeChangeRules, NodeDirectory> rule, List<NodeState> all) {
+        List<NodeState> all = states.ofAll();
         String incarnation = self.cluster().incarnation();
         if (incarnation.isEmpty()) {
             throw LeaderCalls.noLeader(0);
         }
         NodeDirectory next = rule.apply(new NodeChangeRules(current.of(incarnation), reachable(all)));
         if (next.equals(current)) {
-            return CompletableFuture.completedFuture(response(current));
+            return response(current);
         }
-        return requireEqualFiles(current, reachable(all))
-                .thenCompose(equal -> node.proposeNodes(next))
-                .thenApply(stored -> {
-                    if (!stored) {
-                        throw ErrorDetails.error(
-                                Status.UNAVAILABLE.withDescription(
-                                        "another change or a new leader came in between; see 'muster nodes list', and repeat the command"),
-                                "CHANGE_NOT_CONFIRMED");
-                    }
-                    return response(next);
-                });
+        requireEqualFiles(current, reachable(all));
+        CallDeadlines.requireNotCancelled();
+        if (!await(node.proposeNodes(next))) {
+            throw ErrorDetails.error(
+                    Status.UNAVAILABLE.withDescription(
+                            "another change or a new leader came in between; see 'muster nodes list', and repeat the command"),
+                    "CHANGE_NOT_CONFIRMED");
+        }
+        return response(next);
     }
 
     /** The first change stores this node's list for all. A node whose own entry differs could not start again. */
-    private CompletableFuture<?> requireEqualFiles(NodeDirectory current, Set<String> up) {
-        Set<String> others = current.isStored() ? Set.of() : up;
-        return CallDeadlines.all(others.stream()
-                .filter(id -> !id.equals(self.nodeId()))
-                .map(id -> peers.ask(
-                                id,
-                                AdminServiceGrpc.getListNodesMethod(),
-                                AdminWire.ListNodesRequest.getDefaultInstance(),
-                                CallDeadlines.remainingMillis(LeaderCalls.TIMEOUT_MILLIS))
-                        .thenAccept(theirs -> requireEqualFile(current, id, theirs))));
+    private void requireEqualFiles(NodeDirectory current, Set<String> up) {
+        List<String> others = up.stream()
+                .filter(id -> !current.isStored() && !id.equals(self.nodeId()))
+                .toList();
+        List<ListNodesResponse> files = CallThreads.all(
+                others.stream(),
+                id -> await(peers.ask(
+                        id,
+                        AdminServiceGrpc.getListNodesMethod(),
+                        AdminWire.ListNodesRequest.getDefaultInstance(),
+                        CallDeadlines.remainingMillis(LeaderCalls.TIMEOUT_MILLIS))));
+        for (int i = 0; i < others.size(); i++) {
+            requireEqualFile(current, others.get(i), files.get(i));
+        }
     }
 
     private void requireEqualFile(NodeDirectory current, String otherId, ListNodesResponse theirs) {
@@ -122,23 +122,22 @@ public record NodeCalls(
                 .build();
     }
 
-    private CompletableFuture<ListNodesResponse> list() {
+    private ListNodesResponse list() {
         NodeDirectory directory = self.nodes().current();
-        return states.ofAllQuickly().thenApply(all -> {
-            ListNodesResponse.Builder response = ListNodesResponse.newBuilder()
-                    .setVersion(directory.version())
-                    .setShards(self.configured().shards());
-            for (Node listed : directory.nodes()) {
-                boolean callable = directory.callable().contains(listed);
-                response.addNodes(describe(
-                        listed,
-                        all.stream()
-                                .filter(state -> callable && state.getNodeId().equals(listed.id()))
-                                .findFirst()
-                                .orElse(NodeState.getDefaultInstance())));
-            }
-            return response.build();
-        });
+        List<NodeState> all = states.ofAllQuickly();
+        ListNodesResponse.Builder response = ListNodesResponse.newBuilder()
+                .setVersion(directory.version())
+                .setShards(self.configured().shards());
+        for (Node listed : directory.nodes()) {
+            boolean callable = directory.callable().contains(listed);
+            response.addNodes(describe(
+                    listed,
+                    all.stream()
+                            .filter(state -> callable && state.getNodeId().equals(listed.id()))
+                            .findFirst()
+                            .orElse(NodeState.getDefaultInstance())));
+        }
+        return response.build();
     }
 
     private static ListedNode describe(Node listed, NodeState state) {

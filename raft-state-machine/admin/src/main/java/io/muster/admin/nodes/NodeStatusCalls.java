@@ -1,9 +1,13 @@
 package io.muster.admin.nodes;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import io.grpc.Status;
 import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.LocalNode;
 import io.muster.admin.call.LocalNode.ShardState;
+import io.muster.admin.call.WorkLimit;
 import io.muster.capacity.ShardSizes;
 import io.muster.core.message.FeatureLevel;
 import io.muster.rpc.client.AdminPeers;
@@ -26,8 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Collects the status of this node and its peers. */
@@ -48,10 +50,10 @@ public final class NodeStatusCalls {
     private final LocalNode node;
     private final AdminPeers peers;
     private final ConnectedGateways gateways;
-    private final Executor threads;
+    private final WorkLimit limit;
 
     /** Computes store digests one at a time, without delaying other requests. */
-    private final Executor digestThread;
+    private final WorkLimit digestLimit;
 
     private volatile boolean askedBefore;
 
@@ -60,19 +62,18 @@ public final class NodeStatusCalls {
             LocalNode node,
             AdminPeers peers,
             ConnectedGateways gateways,
-            Executor threads,
-            Executor digestThread) {
+            WorkLimit limit,
+            WorkLimit digestLimit) {
         this.self = self;
         this.node = node;
         this.peers = peers;
         this.gateways = gateways;
-        this.threads = threads;
-        this.digestThread = digestThread;
+        this.limit = limit;
+        this.digestLimit = digestLimit;
     }
 
-    CompletableFuture<AdminWire.ClusterStatusResponse> ofCluster(boolean digests) {
-        return (digests ? ofAll().thenComposeAsync(this::withDigests, CallDeadlines.sameCall()) : ofAllQuickly())
-                .thenApply(this::clusterOf);
+    AdminWire.ClusterStatusResponse ofCluster(boolean digests) {
+        return clusterOf(digests ? CallThreads.all(ofAll().stream(), this::withDigests) : ofAllQuickly());
     }
 
     AdminWire.ClusterStatusResponse clusterOf(List<NodeState> all) {
@@ -84,35 +85,37 @@ public final class NodeStatusCalls {
     }
 
     /** The status of all nodes, ordered by id. A silent node costs a quarter of the caller's time, and is marked as unreachable. */
-    public CompletableFuture<List<NodeState>> ofAll() {
+    public List<NodeState> ofAll() {
         return collect(Math.max(STATUS_TIMEOUT_MILLIS, CallDeadlines.remainingMillis(0) / 4));
     }
 
     /** Like {@link #ofAll}, but a silent node costs a twentieth. The first round gets more, because the nodes load classes and connect. */
-    CompletableFuture<List<NodeState>> ofAllQuickly() {
+    List<NodeState> ofAllQuickly() {
         long minMillis = askedBefore ? QUICK_TIMEOUT_MILLIS : STATUS_TIMEOUT_MILLIS;
-        return collect(Math.max(minMillis, CallDeadlines.remainingMillis(0) / 20))
-                .whenComplete((all, failure) -> askedBefore = true);
+        List<NodeState> all = collect(Math.max(minMillis, CallDeadlines.remainingMillis(0) / 20));
+        askedBefore = true;
+        return all;
     }
 
     /** This node gets all the time there is. That of the others begins with its answer, so its own slowness is not held against them. */
-    private CompletableFuture<List<NodeState>> collect(long othersMillis) {
+    private List<NodeState> collect(long othersMillis) {
         long maxMillis = CallDeadlines.partMillis();
         Map<Peer, CompletableFuture<NodeState>> answers = new LinkedHashMap<>();
-        peers.all().forEach(peer -> answers.put(peer, ask(peer.nodeId(), false, maxMillis)));
-        CompletableFuture<?> own = CallDeadlines.all(answers.entrySet().stream()
-                .filter(answer -> answer.getKey().nodeId().equals(self.nodeId()))
-                .map(Map.Entry::getValue));
-        return own.thenCompose(answered -> CallDeadlines.all(answers.entrySet().stream()
-                        .map(answer -> within(othersMillis, answer.getKey(), answer.getValue()))))
-                .thenApply(this::withSlowNodesMarked);
+        peers.all().forEach(peer -> answers.put(peer, CallThreads.start(() -> ask(peer.nodeId(), false, maxMillis))));
+        answers.forEach((peer, answer) -> {
+            if (peer.nodeId().equals(self.nodeId())) {
+                await(answer);
+            }
+        });
+        return withSlowNodesMarked(CallThreads.all(
+                answers.entrySet().stream(), answer -> within(othersMillis, answer.getKey(), answer.getValue())));
     }
 
-    private static CompletableFuture<NodeState> within(long millis, Peer peer, CompletableFuture<NodeState> answer) {
-        NodeState timedOut = unreachable(peer.nodeId(), Status.DEADLINE_EXCEEDED.asRuntimeException());
-        return answer.completeOnTimeout(timedOut, millis, TimeUnit.MILLISECONDS)
-                .thenApply(
-                        state -> state.toBuilder().setRpcAddress(peer.address()).build());
+    private static NodeState within(long millis, Peer peer, CompletableFuture<NodeState> answer) {
+        NodeState state = CallThreads.isDoneWithin(answer, millis)
+                ? await(answer)
+                : unreachable(peer.nodeId(), Status.DEADLINE_EXCEEDED.asRuntimeException());
+        return state.toBuilder().setRpcAddress(peer.address()).build();
     }
 
     private List<NodeState> withSlowNodesMarked(List<NodeState> all) {
@@ -129,28 +132,23 @@ public final class NodeStatusCalls {
     }
 
     /** Only a node that answers at all gets the time that digests take. */
-    private CompletableFuture<List<NodeState>> withDigests(List<NodeState> all) {
-        return CallDeadlines.all(all.stream()
-                .map(state -> state.getReachable()
-                        ? ask(state.getNodeId(), true, DIGEST_TIMEOUT_MILLIS)
-                                .thenApply(next -> next.toBuilder()
-                                        .setRpcAddress(state.getRpcAddress())
-                                        .build())
-                        : CompletableFuture.completedFuture(state)));
+    private NodeState withDigests(NodeState state) {
+        return state.getReachable()
+                ? ask(state.getNodeId(), true, DIGEST_TIMEOUT_MILLIS).toBuilder()
+                        .setRpcAddress(state.getRpcAddress())
+                        .build()
+                : state;
     }
 
-    private CompletableFuture<NodeState> ask(String nodeId, boolean digests, long timeoutMillis) {
-        return peers.ask(
-                        nodeId,
-                        AdminServiceGrpc.getNodeStatusMethod(),
-                        AdminWire.NodeStatusRequest.newBuilder()
-                                .setDigests(digests)
-                                .build(),
-                        timeoutMillis)
-                .exceptionally(failure -> unreachable(nodeId, failure))
-                .thenApply(state -> state.toBuilder()
-                        .setReachable(state.getTrouble().isEmpty())
-                        .build());
+    private NodeState ask(String nodeId, boolean digests, long timeoutMillis) {
+        AdminWire.NodeStatusRequest request =
+                AdminWire.NodeStatusRequest.newBuilder().setDigests(digests).build();
+        try {
+            NodeState state = await(peers.ask(nodeId, AdminServiceGrpc.getNodeStatusMethod(), request, timeoutMillis));
+            return state.toBuilder().setReachable(state.getTrouble().isEmpty()).build();
+        } catch (RuntimeException e) {
+            return unreachable(nodeId, e);
+        }
     }
 
     /** A node whose coordinator is stopped names its disk in the refusal. */
@@ -186,24 +184,18 @@ public final class NodeStatusCalls {
                 || SILENT_CONNECTION.matcher(failureReason(status)).find();
     }
 
-    public CompletableFuture<NodeState> ofThisNode(boolean digests) {
-        CompletableFuture<NodeState> state = digests
-                ? CallDeadlines.supply(this::stateWithDigests, digestThread)
-                : CallDeadlines.supply(this::state, threads);
-        return state.thenCompose(this::withClaims);
-    }
-
-    private CompletableFuture<NodeState> withClaims(NodeState state) {
-        return CallDeadlines.all(state.getShardsList().stream().map(this::withClaims))
-                .thenApply(shards ->
-                        state.toBuilder().clearShards().addAllShards(shards).build());
+    public NodeState ofThisNode(boolean digests) {
+        NodeState state = digests ? digestLimit.run(this::stateWithDigests) : limit.run(this::state);
+        List<AdminWire.ShardState> shards = CallThreads.all(state.getShardsList().stream(), this::withClaims);
+        return state.toBuilder().clearShards().addAllShards(shards).build();
     }
 
     /** A shard's own thread counts its claims. The status does not wait long for a busy one. */
-    private CompletableFuture<AdminWire.ShardState> withClaims(AdminWire.ShardState shard) {
-        return node.countClaims(shard.getShard())
-                .completeOnTimeout(Optional.empty(), CLAIMS_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .thenApply(counts -> counts.isEmpty() ? shard : withCounts(shard, counts.get()));
+    private AdminWire.ShardState withClaims(AdminWire.ShardState shard) {
+        CompletableFuture<Optional<ClaimCounts>> counted = node.countClaims(shard.getShard());
+        return CallThreads.isDoneWithin(counted, CLAIMS_TIMEOUT_MILLIS)
+                ? await(counted).map(counts -> withCounts(shard, counts)).orElse(shard)
+                : shard;
     }
 
     private static AdminWire.ShardState withCounts(AdminWire.ShardState shard, ClaimCounts counts) {

@@ -1,9 +1,12 @@
 package io.muster.admin.steering;
 
+import io.grpc.StatusRuntimeException;
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.LocalGroups;
 import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.report.ConstraintReport;
+import io.muster.core.LeaderSnapshot;
 import io.muster.core.group.MemberSelection;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.state.Group;
@@ -19,15 +22,9 @@ import io.muster.rpc.proto.AdminWire.ListConstraintsResponse;
 import io.muster.rpc.proto.AdminWire.StartOffset;
 import io.muster.rpc.transport.ErrorDetails;
 import io.muster.wire.ConstraintCodec;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
-/**
- * Answers the calls that set, end and list a group's pauses and drains.
- *
- * @param thread takes the work on a snapshot off the shard's thread
- */
-public record ConstraintCalls(LocalGroups groups, StartOffsets startOffsets, Executor thread) {
+/** Answers the calls that set, end and list a group's pauses and drains. */
+public record ConstraintCalls(LocalGroups groups, StartOffsets startOffsets, WorkLimit limit) {
     public void addTo(MethodTable methods) {
         methods.addSigned(AdminServiceGrpc.getPauseGroupMethod(), this::pause)
                 .addSigned(AdminServiceGrpc.getResumeGroupMethod(), this::resume)
@@ -36,7 +33,7 @@ public record ConstraintCalls(LocalGroups groups, StartOffsets startOffsets, Exe
                 .addForGroup(AdminServiceGrpc.getListConstraintsMethod(), this::list);
     }
 
-    private CompletableFuture<GroupResponse> pause(AdminWire.PauseGroupRequest request) {
+    private GroupResponse pause(AdminWire.PauseGroupRequest request) {
         return change(
                 new OperatorCommand.Pause(
                         request.getGroupId(),
@@ -45,20 +42,21 @@ public record ConstraintCalls(LocalGroups groups, StartOffsets startOffsets, Exe
                 request.getStartOffset());
     }
 
-    private CompletableFuture<GroupResponse> resume(AdminWire.ResumeGroupRequest request) {
+    private GroupResponse resume(AdminWire.ResumeGroupRequest request) {
         return change(
                 new OperatorCommand.Resume(
                         request.getGroupId(), ConstraintCodec.decode(request.getScope()), request.getSetBy()),
                 StartOffset.START_OFFSET_UNSPECIFIED);
     }
 
-    private CompletableFuture<DrainMembersResponse> drain(AdminWire.DrainMembersRequest request) {
+    private DrainMembersResponse drain(AdminWire.DrainMembersRequest request) {
         MemberSelector members = new MemberSelector(request.getMember(), request.getHost());
         ConstraintRequest terms =
                 new ConstraintRequest(request.getSetBy(), request.getDurationMillis(), request.getNote());
-        return change(new OperatorCommand.Drain(request.getGroupId(), members, terms), request.getStartOffset())
-                .thenCompose(done -> groups.snapshot(request.getGroupId())
-                        .thenApplyAsync(leader -> drained(leader.snapshot().group(), members, done), thread));
+        GroupResponse done =
+                change(new OperatorCommand.Drain(request.getGroupId(), members, terms), request.getStartOffset());
+        Group group = groups.snapshot(request.getGroupId()).snapshot().group();
+        return limit.run(() -> drained(group, members, done));
     }
 
     private static DrainMembersResponse drained(Group group, MemberSelector members, GroupResponse done) {
@@ -71,7 +69,7 @@ public record ConstraintCalls(LocalGroups groups, StartOffsets startOffsets, Exe
                 .build();
     }
 
-    private CompletableFuture<GroupResponse> undrain(AdminWire.UndrainMembersRequest request) {
+    private GroupResponse undrain(AdminWire.UndrainMembersRequest request) {
         return change(
                 new OperatorCommand.Undrain(
                         request.getGroupId(),
@@ -80,19 +78,19 @@ public record ConstraintCalls(LocalGroups groups, StartOffsets startOffsets, Exe
                 StartOffset.START_OFFSET_UNSPECIFIED);
     }
 
-    private CompletableFuture<ListConstraintsResponse> list(AdminWire.GroupRequest request) {
-        String groupId = request.getGroupId();
-        return groups.snapshot(groupId)
-                .thenApplyAsync(
-                        leader -> ConstraintReport.list(leader).orElseThrow(() -> AdminErrors.notSteerable(groupId)),
-                        thread);
+    private ListConstraintsResponse list(AdminWire.GroupRequest request) {
+        LeaderSnapshot leader = groups.snapshot(request.getGroupId());
+        return limit.run(() -> ConstraintReport.list(leader))
+                .orElseThrow(() -> AdminErrors.notSteerable(request.getGroupId()));
     }
 
-    private CompletableFuture<GroupResponse> change(OperatorCommand command, StartOffset choice) {
-        return startOffsets.around(command, choice).exceptionally(failure -> {
-            throw ErrorDetails.reasonOf(failure).equals(GroupError.GROUP_ID_NOT_FOUND.name())
+    private GroupResponse change(OperatorCommand command, StartOffset choice) {
+        try {
+            return startOffsets.around(command, choice);
+        } catch (StatusRuntimeException e) {
+            throw ErrorDetails.reasonOf(e).equals(GroupError.GROUP_ID_NOT_FOUND.name())
                     ? AdminErrors.notSteerable(command.groupId())
-                    : AdminErrors.errorOf(failure);
-        });
+                    : e;
+        }
     }
 }

@@ -1,7 +1,8 @@
 package io.muster.admin.steering;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static io.muster.admin.call.CallThreads.await;
 
+import io.muster.admin.call.CallDeadlines;
 import io.muster.core.collection.Partitions;
 import io.muster.core.group.OwnOffsets;
 import io.muster.core.message.BrokerOperation;
@@ -18,12 +19,11 @@ import io.muster.session.LocalShards;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
  * Commits offsets for partitions that have none, while the members keep them. An exclusive admission keeps the members' commits out
- * between the check and the commit, so none is overwritten. The futures fail with a message for the operator.
+ * between the check and the commit, so none is overwritten. A failure has a message for the operator.
  *
  * <p>It keeps the rules of {@link OwnOffsets}, but asks for its admission as a gateway does, because the group may have no claim.
  */
@@ -32,24 +32,38 @@ public record FirstCommits(LocalShards shards, BrokerOperations brokers) {
     private static final ClaimIdentity WITHOUT_CLAIM = new ClaimIdentity("", -1);
 
     /** Returns what it has committed. It tries twice, because a member that has waited too long fences the commit. */
-    CompletableFuture<List<OffsetMove>> commit(String groupId, Map<TopicPartition, Long> offsets) {
-        return offsets.isEmpty()
-                ? completedFuture(List.of())
-                : attempt(groupId, offsets).exceptionallyCompose(failure -> attempt(groupId, offsets));
+    List<OffsetMove> commit(String groupId, Map<TopicPartition, Long> offsets) {
+        if (offsets.isEmpty()) {
+            return List.of();
+        }
+        try {
+            return attempt(groupId, offsets);
+        } catch (RuntimeException _) {
+            return attempt(groupId, offsets);
+        }
     }
 
-    private CompletableFuture<List<OffsetMove>> attempt(String groupId, Map<TopicPartition, Long> offsets) {
+    /** The admission must be settled even if the call ends. So this joins the admission and the commit, which no interrupt cuts short. */
+    private List<OffsetMove> attempt(String groupId, Map<TopicPartition, Long> offsets) {
+        CallDeadlines.requireNotCancelled();
         CommitCommand.Admit admit =
                 CommitCommand.Admit.exclusive(groupId, UUID.randomUUID().toString(), offsets.keySet());
-        return shards.submit(admit)
-                .thenApply(FirstCommits::identityOf)
-                .thenCompose(identity -> stillAbsent(groupId, offsets)
-                        .whenComplete((moves, failure) -> {
-                            if (failure != null || moves.isEmpty()) {
-                                settle(admit);
-                            }
-                        })
-                        .thenCompose(moves -> moves.isEmpty() ? completedFuture(moves) : send(admit, identity, moves)));
+        ClaimIdentity identity = identityOf(shards.submit(admit).join());
+        boolean mayStillBeStored = false;
+        try {
+            List<OffsetMove> moves = stillAbsent(groupId, offsets);
+            if (!moves.isEmpty()) {
+                BrokerOperation commit = new BrokerOperation.SetOffsets(identity, moves, true);
+                BrokerOutcome outcome = brokers.ask(groupId, commit).join();
+                mayStillBeStored = OwnOffsets.mayStillBeStored(commit, outcome);
+                throwIfFailed(outcome);
+            }
+            return moves;
+        } finally {
+            if (!mayStillBeStored) {
+                var _ = shards.submit(new CommitCommand.Settled(groupId, admit.admissionId(), false));
+            }
+        }
     }
 
     private static ClaimIdentity identityOf(Response response) {
@@ -62,43 +76,24 @@ public record FirstCommits(LocalShards shards, BrokerOperations brokers) {
         throw new IllegalStateException("the group cannot take a commit now");
     }
 
-    private CompletableFuture<List<OffsetMove>> stillAbsent(String groupId, Map<TopicPartition, Long> offsets) {
+    private List<OffsetMove> stillAbsent(String groupId, Map<TopicPartition, Long> offsets) {
         Map<String, List<Integer>> numbers = offsets.keySet().stream()
                 .collect(Collectors.groupingBy(
                         TopicPartition::topic, Collectors.mapping(TopicPartition::partition, Collectors.toList())));
-        return read(groupId, BrokerOperation.ReadOffsets.stable(PartitionScope.of(Partitions.copyOf(numbers))))
-                .thenApply(partitions -> partitions.stream()
-                        .filter(PartitionOffsets::lacksUsableCommit)
-                        .map(each -> new OffsetMove(
-                                each.topic(),
-                                each.partition(),
-                                each.committed(),
-                                offsets.getOrDefault(
-                                        new TopicPartition(each.topic(), each.partition()), each.earliest())))
-                        .toList());
+        return read(groupId, BrokerOperation.ReadOffsets.stable(PartitionScope.of(Partitions.copyOf(numbers)))).stream()
+                .filter(PartitionOffsets::lacksUsableCommit)
+                .map(each -> new OffsetMove(
+                        each.topic(),
+                        each.partition(),
+                        each.committed(),
+                        offsets.getOrDefault(new TopicPartition(each.topic(), each.partition()), each.earliest())))
+                .toList();
     }
 
-    private CompletableFuture<List<OffsetMove>> send(
-            CommitCommand.Admit admit, ClaimIdentity identity, List<OffsetMove> moves) {
-        BrokerOperation commit = new BrokerOperation.SetOffsets(identity, moves, true);
-        return brokers.ask(admit.groupId(), commit).thenApply(outcome -> {
-            if (!OwnOffsets.mayStillBeStored(commit, outcome)) {
-                settle(admit);
-            }
-            throwIfFailed(outcome);
-            return moves;
-        });
-    }
-
-    private void settle(CommitCommand.Admit admit) {
-        var _ = shards.submit(new CommitCommand.Settled(admit.groupId(), admit.admissionId(), false));
-    }
-
-    CompletableFuture<List<PartitionOffsets>> read(String groupId, BrokerOperation.ReadOffsets read) {
-        return brokers.ask(groupId, read).thenApply(outcome -> {
-            throwIfFailed(outcome);
-            return ((BrokerOutcome.OffsetsRead) outcome).partitions();
-        });
+    List<PartitionOffsets> read(String groupId, BrokerOperation.ReadOffsets read) {
+        BrokerOutcome outcome = await(brokers.ask(groupId, read));
+        throwIfFailed(outcome);
+        return ((BrokerOutcome.OffsetsRead) outcome).partitions();
     }
 
     private static void throwIfFailed(BrokerOutcome outcome) {

@@ -2,10 +2,12 @@ package io.muster.admin.steering;
 
 import io.muster.admin.call.AbsentGroupRoom;
 import io.muster.admin.call.AdminErrors;
-import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.LocalGroups;
 import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.report.PoolReport;
+import io.muster.core.LeaderSnapshot;
 import io.muster.core.limit.ClientLimit;
 import io.muster.core.limit.ClientText;
 import io.muster.core.message.Command;
@@ -22,25 +24,21 @@ import io.muster.wire.ConstraintCodec;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
  * Answers the calls that set, delete and list a group's pools.
  *
- * @param descriptions describes a group, also one at the brokers; needs the call's gRPC context
- * @param commits reads such a group's committed offsets; needs that context too
- * @param thread takes the work on a snapshot off the shard's thread
+ * @param descriptions describes a group, also one at the brokers
+ * @param commits reads such a group's committed offsets
  */
 public record PoolCalls(
         LocalGroups groups,
         StartOffsets startOffsets,
         AbsentGroupRoom room,
-        Function<GroupRequest, CompletableFuture<GroupDetails>> descriptions,
-        Function<GroupRequest, CompletableFuture<SortedMap<UnitId, Long>>> commits,
-        Executor thread) {
+        Function<GroupRequest, GroupDetails> descriptions,
+        Function<GroupRequest, SortedMap<UnitId, Long>> commits,
+        WorkLimit limit) {
     public void addTo(MethodTable methods) {
         methods.add(
                         AdminServiceGrpc.getSetPoolMethod(),
@@ -49,7 +47,7 @@ public record PoolCalls(
                 .addSigned(AdminServiceGrpc.getDeletePoolMethod(), this::delete)
                 .addForGroup(
                         AdminServiceGrpc.getListPoolsMethod(),
-                        (GroupRequest request) -> list(request.getGroupId(), CallDeadlines.sameCall()));
+                        (GroupRequest request) -> list(request.getGroupId()).build());
     }
 
     private static AdminWire.SetPoolRequest signed(AdminWire.SetPoolRequest request) {
@@ -62,7 +60,7 @@ public record PoolCalls(
                 .build();
     }
 
-    private CompletableFuture<AdminWire.PoolsResponse> set(AdminWire.SetPoolRequest request) {
+    private AdminWire.PoolsResponse set(AdminWire.SetPoolRequest request) {
         String groupId = request.getGroupId();
         ClientLimit.STRING_BYTES.refusal(ClientText.utf8Length(groupId)).ifPresent(tooLong -> {
             throw AdminErrors.invalid("group_id", tooLong);
@@ -70,16 +68,10 @@ public record PoolCalls(
         PoolChange change = changeOf(request);
         Function<SortedMap<UnitId, Long>, Command> command =
                 offsets -> new OperatorCommand.SetPool(groupId, change, request.getSetBy(), offsets);
-        Executor sameCall = CallDeadlines.sameCall();
-        return startOffsets
-                .before(command.apply(new TreeMap<>()), request.getStartOffset())
-                .thenComposeAsync(
-                        report -> committed(groupId)
-                                .thenCompose(offsets -> room.submit(command.apply(offsets), request.getLimitedPrefix()))
-                                .thenCompose(done -> list(groupId, sameCall))
-                                .thenApply(pools ->
-                                        pools.toBuilder().setUncommitted(report).build()),
-                        sameCall);
+        AdminWire.UncommittedPartitions report =
+                startOffsets.before(command.apply(new TreeMap<>()), request.getStartOffset());
+        room.submit(command.apply(committed(groupId)), request.getLimitedPrefix());
+        return list(groupId).setUncommitted(report).build();
     }
 
     private static PoolChange changeOf(AdminWire.SetPoolRequest request) {
@@ -104,14 +96,12 @@ public record PoolCalls(
     }
 
     /** A release must be taken back even while the brokers do not answer. The pool's seek then begins earlier than it had to. */
-    private CompletableFuture<SortedMap<UnitId, Long>> committed(String groupId) {
-        SortedMap<UnitId, Long> none = new TreeMap<>();
-        return commits.apply(ofAnyType(groupId))
-                .exceptionally(failure -> none)
-                .completeOnTimeout(
-                        none,
-                        Math.min(StartOffsets.TIMEOUT_MILLIS, CallDeadlines.partMillis() / 2),
-                        TimeUnit.MILLISECONDS);
+    private SortedMap<UnitId, Long> committed(String groupId) {
+        try {
+            return CallThreads.within(StartOffsets.timeoutMillis(), () -> commits.apply(ofAnyType(groupId)));
+        } catch (RuntimeException _) {
+            return new TreeMap<>();
+        }
     }
 
     private static GroupRequest ofAnyType(String groupId) {
@@ -121,33 +111,23 @@ public record PoolCalls(
                 .build();
     }
 
-    private CompletableFuture<AdminWire.PoolsResponse> delete(AdminWire.DeletePoolRequest request) {
-        Executor sameCall = CallDeadlines.sameCall();
-        return startOffsets
-                .around(
-                        new OperatorCommand.DeletePool(request.getGroupId(), request.getName(), request.getSetBy()),
-                        request.getStartOffset())
-                .thenCompose(done -> list(request.getGroupId(), sameCall)
-                        .thenApply(pools -> pools.toBuilder()
-                                .setUncommitted(done.getUncommitted())
-                                .build()));
+    private AdminWire.PoolsResponse delete(AdminWire.DeletePoolRequest request) {
+        AdminWire.GroupResponse done = startOffsets.around(
+                new OperatorCommand.DeletePool(request.getGroupId(), request.getName(), request.getSetBy()),
+                request.getStartOffset());
+        return list(request.getGroupId()).setUncommitted(done.getUncommitted()).build();
     }
 
-    private CompletableFuture<AdminWire.PoolsResponse> list(String groupId, Executor sameCall) {
-        return groups.snapshot(groupId)
-                .thenApplyAsync(PoolReport::list, thread)
-                .thenComposeAsync(
-                        pools -> {
-                            if (pools.getPoolsCount() == 0 || pools.getUnits() > 0) {
-                                return CompletableFuture.completedFuture(pools.build());
-                            }
-                            return descriptions.apply(ofAnyType(groupId)).handle((group, failure) -> {
-                                Optional.ofNullable(group)
-                                        .flatMap(PoolReport::bypassed)
-                                        .ifPresent(pools::addWarnings);
-                                return pools.build();
-                            });
-                        },
-                        sameCall);
+    private AdminWire.PoolsResponse.Builder list(String groupId) {
+        LeaderSnapshot leader = groups.snapshot(groupId);
+        AdminWire.PoolsResponse.Builder pools = limit.run(() -> PoolReport.list(leader));
+        if (pools.getPoolsCount() > 0 && pools.getUnits() == 0) {
+            try {
+                PoolReport.bypassed(descriptions.apply(ofAnyType(groupId))).ifPresent(pools::addWarnings);
+            } catch (RuntimeException _) {
+                // The list can do without the warning.
+            }
+        }
+        return pools;
     }
 }

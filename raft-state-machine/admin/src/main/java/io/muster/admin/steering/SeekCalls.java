@@ -1,11 +1,15 @@
 package io.muster.admin.steering;
 
+import static io.muster.admin.call.CallThreads.await;
+
 import io.grpc.Status;
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.LocalGroups;
 import io.muster.admin.call.MethodTable;
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.report.SeekReports;
 import io.muster.core.LeaderSnapshot;
 import io.muster.core.message.BrokerOperation;
@@ -29,17 +33,13 @@ import io.muster.rpc.transport.ErrorDetails;
 import io.muster.runtime.port.BrokerOperations;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 
 /**
  * Answers the calls that preview, start, follow and control a seek.
  *
  * @param brokers reads the offsets for a preview in the way in which the seek itself will
- * @param thread takes the work on a snapshot off the shard's thread
  */
-public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOperations brokers, Executor thread) {
+public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOperations brokers, WorkLimit limit) {
     private static final long MAX_SEARCH_MILLIS = 300_000;
     private static final int FIRST_COUNT_PERCENT = 75;
     private static final int SECOND_COUNT_PERCENT = 50;
@@ -53,12 +53,12 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
                         AdminServiceGrpc.getGetSeekMethod(), (GroupRequest request) -> status(request.getGroupId()));
     }
 
-    private CompletableFuture<SeekReport> seek(SeekGroupRequest request) {
+    private SeekReport seek(SeekGroupRequest request) {
         return begin(request, SeekArguments.position(request), SeekGuard.NONE);
     }
 
     /** A call of its own, because an older leader would ignore a new field. */
-    private CompletableFuture<SeekReport> guardedSeek(GuardedSeekRequest request) {
+    private SeekReport guardedSeek(GuardedSeekRequest request) {
         SeekGroupRequest seek = request.getSeek().toBuilder()
                 .setGroupId(request.getGroupId())
                 .setSetBy(request.getSetBy())
@@ -66,73 +66,66 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
         return begin(seek, SeekArguments.position(seek), SeekArguments.guard(request));
     }
 
-    private CompletableFuture<SeekReport> skip(SkipRecordRequest request) {
+    private SeekReport skip(SkipRecordRequest request) {
         return begin(
                 SeekArguments.asSeek(request),
                 new SeekPosition(SeekPosition.Kind.SKIP, request.getOffset()),
                 new SeekGuard(List.of(), request.getDropPreceding()));
     }
 
-    private CompletableFuture<SeekReport> begin(SeekGroupRequest request, SeekPosition position, SeekGuard guard) {
+    private SeekReport begin(SeekGroupRequest request, SeekPosition position, SeekGuard guard) {
         long timeoutMillis = CallDeadlines.remainingMillis(0);
-        LongSupplier left = CallDeadlines.countdown(LeaderCalls.TIMEOUT_MILLIS);
-        return snapshot(request.getGroupId()).thenCompose(leader -> {
-            Group group = leader.snapshot().group();
-            if (request.getExecute() && latestId(group).equals(Optional.of(request.getSeekId()))) {
-                return CompletableFuture.completedFuture(report(leader));
-            }
-            BrokerOperation read = new BrokerOperation.ReadOffsets(
-                    "",
-                    SeekArguments.scope(request, group),
-                    position.timestampMillis(),
-                    false,
-                    position.skippedOffset(),
-                    searchMillis(position, timeoutMillis, left.getAsLong(), FIRST_COUNT_PERCENT),
-                    false);
-            return brokers.ask(group.id(), read)
-                    .thenApply(SeekCalls::offsetsOf)
-                    .thenComposeAsync(
-                            offsets -> {
-                                int searchMillis =
-                                        searchMillis(position, timeoutMillis, left.getAsLong(), SECOND_COUNT_PERCENT);
-                                SeekRequest seek = SeekArguments.request(
-                                        request, position, guard, searchMillis, offsets.partitions());
-                                return previewOrStart(request, seek, leader, offsets);
-                            },
-                            thread);
-        });
+        LeaderSnapshot leader = existing(request.getGroupId());
+        Group group = leader.snapshot().group();
+        if (request.getExecute() && latestId(group).equals(Optional.of(request.getSeekId()))) {
+            return limit.run(() -> report(leader));
+        }
+        BrokerOperation read = new BrokerOperation.ReadOffsets(
+                "",
+                limit.run(() -> SeekArguments.scope(request, group)),
+                position.timestampMillis(),
+                false,
+                position.skippedOffset(),
+                searchMillis(position, timeoutMillis, FIRST_COUNT_PERCENT),
+                false);
+        BrokerOutcome.OffsetsRead offsets = offsetsOf(await(brokers.ask(group.id(), read)));
+        int searchMillis = searchMillis(position, timeoutMillis, SECOND_COUNT_PERCENT);
+        SeekRequest seek =
+                limit.run(() -> SeekArguments.request(request, position, guard, searchMillis, offsets.partitions()));
+        return previewOrStart(request, seek, leader, offsets);
     }
 
     /**
      * A skip counts before it starts and again after the fence, and goes on with what it has by then. Each count takes a part of the time
      * that is left, so that the caller sees the end.
      */
-    private static int searchMillis(SeekPosition position, long timeoutMillis, long leftMillis, int countPercent) {
+    private static int searchMillis(SeekPosition position, long timeoutMillis, int countPercent) {
         if (position.kind() == SeekPosition.Kind.SKIP) {
+            long leftMillis = CallDeadlines.remainingMillis(LeaderCalls.TIMEOUT_MILLIS);
             return (int) Math.max(1, Math.min(MAX_SEARCH_MILLIS, leftMillis / 100 * countPercent));
         }
         return position.kind() == SeekPosition.Kind.TIME ? (int) Math.min(MAX_SEARCH_MILLIS, timeoutMillis) : 0;
     }
 
     /** A seek that would fail or do nothing at the present offsets does not start, so it disturbs no member. */
-    private CompletableFuture<SeekReport> previewOrStart(
+    private SeekReport previewOrStart(
             SeekGroupRequest request, SeekRequest seek, LeaderSnapshot leader, BrokerOutcome.OffsetsRead offsets) {
         OperatorCommand start = new OperatorCommand.StartSeek(request.getGroupId(), seek);
-        LocalGroups.requireDone(leader.snapshot().dryRun(start), request.getGroupId());
-        SeekPlan plan = SeekPlan.of(seek, offsets);
+        SeekPlan plan = limit.run(() -> {
+            LocalGroups.requireDone(leader.snapshot().dryRun(start), request.getGroupId());
+            return SeekPlan.of(seek, offsets);
+        });
         if (plan.action() == SeekPlan.Action.REFUSE || (plan.action() == SeekPlan.Action.ASK && request.getExecute())) {
             throw refused(plan.text());
         }
-        SeekReport preview = new SeekReports(leader).preview(seek, plan, offsets);
+        SeekReport preview = limit.run(() -> new SeekReports(leader).preview(seek, plan, offsets));
         if (!request.getExecute() || plan.action() == SeekPlan.Action.NOTHING) {
-            return CompletableFuture.completedFuture(preview);
+            return preview;
         }
-        return change(start)
-                .thenCombine(
-                        startOffsets.atRiskAmong(leader.snapshot(), offsets.partitions()),
-                        (status, atRisk) -> SeekReports.withExpectedWarnings(status, preview).toBuilder()
-                                .addAllAtRiskOnFailure(atRisk)
-                                .build());
+        var atRisk = CallThreads.start(() -> startOffsets.atRiskAmong(leader.snapshot(), offsets.partitions()));
+        return SeekReports.withExpectedWarnings(change(start), preview).toBuilder()
+                .addAllAtRiskOnFailure(await(atRisk))
+                .build();
     }
 
     private static BrokerOutcome.OffsetsRead offsetsOf(BrokerOutcome outcome) {
@@ -148,7 +141,7 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
                 "OFFSETS_UNAVAILABLE");
     }
 
-    private CompletableFuture<SeekReport> control(ControlSeekRequest request) {
+    private SeekReport control(ControlSeekRequest request) {
         ControlSeek.Action action = switch (request.getAction()) {
             case ACTION_FORCE -> ControlSeek.Action.FORCE;
             case ACTION_CANCEL -> ControlSeek.Action.CANCEL;
@@ -158,17 +151,16 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
         return change(new ControlSeek(request.getGroupId(), request.getSeekId(), action, request.getSetBy()));
     }
 
-    private CompletableFuture<SeekReport> change(OperatorCommand command) {
-        return startOffsets
+    private SeekReport change(OperatorCommand command) {
+        var uncommitted = startOffsets
                 .around(command, StartOffset.START_OFFSET_UNSPECIFIED)
-                .thenCompose(done -> status(command.groupId())
-                        .thenApply(report -> report.toBuilder()
-                                .setUncommitted(done.getUncommitted())
-                                .build()));
+                .getUncommitted();
+        return status(command.groupId()).toBuilder().setUncommitted(uncommitted).build();
     }
 
-    private CompletableFuture<SeekReport> status(String groupId) {
-        return snapshot(groupId).thenApply(SeekCalls::report);
+    private SeekReport status(String groupId) {
+        LeaderSnapshot leader = existing(groupId);
+        return limit.run(() -> report(leader));
     }
 
     private static SeekReport report(LeaderSnapshot leader) {
@@ -185,15 +177,10 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
         return group.seek().map(seek -> seek.request().id());
     }
 
-    /** Completes on {@link #thread}, and fails unless the group exists. */
-    private CompletableFuture<LeaderSnapshot> snapshot(String groupId) {
-        return groups.snapshot(groupId).thenApplyAsync(SeekCalls::existing, thread);
-    }
-
-    private static LeaderSnapshot existing(LeaderSnapshot leader) {
-        Group group = leader.snapshot().group();
-        if (!group.exists()) {
-            throw AdminErrors.notSteerable(group.id());
+    private LeaderSnapshot existing(String groupId) {
+        LeaderSnapshot leader = groups.snapshot(groupId);
+        if (!leader.snapshot().group().exists()) {
+            throw AdminErrors.notSteerable(groupId);
         }
         return leader;
     }

@@ -1,12 +1,17 @@
 package io.muster.admin.steering;
 
+import static io.muster.admin.call.CallThreads.await;
 import static io.muster.core.value.steering.PartitionOffsets.NONE;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.grpc.Context;
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.CallDeadlines;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.LocalGroups;
+import io.muster.admin.call.UpstreamErrors;
+import io.muster.admin.call.WorkLimit;
 import io.muster.core.GroupSnapshot;
+import io.muster.core.LeaderSnapshot;
 import io.muster.core.collection.Partitions;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.message.BrokerOperation;
@@ -24,14 +29,10 @@ import io.muster.core.value.steering.PartitionScope;
 import io.muster.rpc.proto.AdminWire.GroupResponse;
 import io.muster.rpc.proto.AdminWire.StartOffset;
 import io.muster.rpc.proto.AdminWire.UncommittedPartitions;
-import io.muster.support.Futures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,83 +40,81 @@ import java.util.stream.Stream;
  * Keeps an operator's command from losing the records of partitions without a committed offset, whose next owner would apply its
  * {@code auto.offset.reset} again (ADR 23). Commits an offset where all policies agree or the operator has chosen, and reports the rest.
  */
-public record StartOffsets(LocalGroups groups, FirstCommits commits, Executor thread) {
+public record StartOffsets(LocalGroups groups, FirstCommits commits, WorkLimit limit) {
     /** An operator must not wait long for brokers that are down. */
-    static final long TIMEOUT_MILLIS = 5_000;
+    private static final long TIMEOUT_MILLIS = 5_000;
 
     private static final String START_OFFSET_NEEDED = "START_OFFSET_NEEDED";
 
     /** Runs {@link #before}, and then submits the command, unless it is a pause that could lose records. */
-    public CompletableFuture<GroupResponse> around(Command command, StartOffset choice) {
-        return before(command, choice)
-                .thenCompose(report -> command instanceof OperatorCommand.Pause
-                                && choice != StartOffset.START_OFFSET_NONE
-                        ? groups.snapshot(command.groupId())
-                                .thenApplyAsync(leader -> requireNoLoss(leader.snapshot(), command, report), thread)
-                        : completedFuture(report))
-                .thenCompose(report -> groups.submit(command)
-                        .thenApply(done -> GroupResponse.newBuilder()
-                                .setUncommitted(report)
-                                .build()));
+    public GroupResponse around(Command command, StartOffset choice) {
+        UncommittedPartitions report = before(command, choice);
+        if (command instanceof OperatorCommand.Pause && choice != StartOffset.START_OFFSET_NONE) {
+            GroupSnapshot snapshot = groups.snapshot(command.groupId()).snapshot();
+            limit.run(() -> requireNoLoss(snapshot, command, report));
+        }
+        groups.submit(command);
+        return GroupResponse.newBuilder().setUncommitted(report).build();
+    }
+
+    /** How long a command waits for one step at the brokers. */
+    static long timeoutMillis() {
+        return Math.min(TIMEOUT_MILLIS, CallDeadlines.partMillis() / 2);
     }
 
     /** Does nothing for a command that will be refused. A failure is part of the report. */
-    CompletableFuture<UncommittedPartitions> before(Command command, StartOffset choice) {
+    UncommittedPartitions before(Command command, StartOffset choice) {
         if (choice == StartOffset.UNRECOGNIZED) {
             throw AdminErrors.invalid("start_offset", "This release does not know that start offset.");
         }
-        return groups.snapshotIfLeader(command.groupId())
-                .thenComposeAsync(
-                        found -> found.filter(
-                                        leader -> !(leader.snapshot().dryRun(command) instanceof Response.Refused))
-                                .map(leader -> protect(leader.snapshot(), command, choice))
-                                .orElseGet(() -> completedFuture(UncommittedPartitions.getDefaultInstance())),
-                        thread)
-                .exceptionally(failure -> failed(messageOf(failure)))
-                .completeOnTimeout(
-                        failed("the brokers did not answer in time"),
-                        Math.min(TIMEOUT_MILLIS, CallDeadlines.partMillis() / 2),
-                        TimeUnit.MILLISECONDS);
+        // Offsets that come too late for the report still protect records, so the work may outlive a call that goes on
+        // to its command.
+        Context.CancellableContext work = Context.current().fork().withCancellation();
+        try {
+            return await(CallThreads.start(work, () -> protect(command, choice)), timeoutMillis());
+        } catch (RuntimeException e) {
+            if (Context.current().isCancelled()) {
+                work.close();
+            }
+            return UncommittedPartitions.newBuilder()
+                    .setFailure(UpstreamErrors.messageOf(e))
+                    .build();
+        }
     }
 
-    private CompletableFuture<UncommittedPartitions> protect(
-            GroupSnapshot snapshot, Command command, StartOffset choice) {
-        AffectedPartitions affected = new AffectedPartitions(snapshot.group(), command);
-        // The second try is for a gateway that has gone meanwhile.
-        return read(affected)
-                .exceptionallyComposeAsync(failure -> read(affected), thread)
-                .thenComposeAsync(
-                        all -> {
-                            List<PartitionOffsets> uncommitted = all.stream()
-                                    .filter(each -> each.lacksUsableCommit()
-                                            && affected.contains(each.topic(), each.partition()))
-                                    .toList();
-                            return addedAmong(snapshot, uncommitted)
-                                    .thenComposeAsync(added -> store(affected, choice, added, uncommitted), thread);
-                        },
-                        thread);
+    private UncommittedPartitions protect(Command command, StartOffset choice) {
+        GroupSnapshot snapshot = groups.snapshotIfLeader(command.groupId())
+                .map(LeaderSnapshot::snapshot)
+                .orElse(null);
+        if (snapshot == null || limit.run(() -> snapshot.dryRun(command) instanceof Response.Refused)) {
+            return UncommittedPartitions.getDefaultInstance();
+        }
+        AffectedPartitions affected = limit.run(() -> new AffectedPartitions(snapshot.group(), command));
+        List<PartitionOffsets> all = read(affected);
+        List<PartitionOffsets> uncommitted = limit.run(() -> all.stream()
+                .filter(each -> each.lacksUsableCommit() && affected.contains(each.topic(), each.partition()))
+                .toList());
+        return store(affected, choice, addedAmong(snapshot, uncommitted), uncommitted);
     }
 
     /** Those that start at their beginning. That depends on their topics' earlier partitions, which the command may not have named. */
-    private CompletableFuture<Set<PartitionOffsets>> addedAmong(GroupSnapshot snapshot, List<PartitionOffsets> some) {
+    private Set<PartitionOffsets> addedAmong(GroupSnapshot snapshot, List<PartitionOffsets> some) {
         CountedTopics counts = snapshot.partitionCounts();
         List<PartitionOffsets> above = some.stream()
                 .filter(each -> each.committed() == NONE && counts.isAdded(each.topic(), each.partition()))
                 .toList();
         if (above.isEmpty()) {
-            return completedFuture(Set.of());
+            return Set.of();
         }
         Map<String, List<Integer>> earlier = new HashMap<>();
         above.forEach(each -> earlier.computeIfAbsent(
                 each.topic(),
                 topic -> IntStream.range(0, counts.countOf(topic)).boxed().toList()));
-        return commits.read(
-                        snapshot.group().id(),
-                        BrokerOperation.ReadOffsets.current(PartitionScope.of(Partitions.copyOf(earlier)), true))
-                .thenApplyAsync(
-                        read -> SafeCopies.setOf(counts.unstartedAmong(
-                                Stream.concat(read.stream(), above.stream()).toList())),
-                        thread);
+        List<PartitionOffsets> read = commits.read(
+                snapshot.group().id(),
+                BrokerOperation.ReadOffsets.current(PartitionScope.of(Partitions.copyOf(earlier)), true));
+        return limit.run(() -> SafeCopies.setOf(counts.unstartedAmong(
+                Stream.concat(read.stream(), above.stream()).toList())));
     }
 
     /** Kafka Streams starts at the oldest record by default, so only a pause of consumers is refused. */
@@ -147,19 +146,44 @@ public record StartOffsets(LocalGroups groups, FirstCommits commits, Executor th
     }
 
     /** An empty group's partitions are those that the operator has named, so they must be checked. */
-    private CompletableFuture<List<PartitionOffsets>> read(AffectedPartitions affected) {
+    private List<PartitionOffsets> read(AffectedPartitions affected) {
         Group group = affected.group();
-        PartitionScope scope = affected.toRead();
-        return scope.isEmpty()
-                ? completedFuture(List.of())
-                : commits.read(
-                        group.id(),
-                        BrokerOperation.ReadOffsets.current(
-                                scope, !group.typed().isEmpty()));
+        PartitionScope scope = limit.run(affected::toRead);
+        if (scope.isEmpty()) {
+            return List.of();
+        }
+        BrokerOperation.ReadOffsets read =
+                BrokerOperation.ReadOffsets.current(scope, !group.typed().isEmpty());
+        try {
+            return commits.read(group.id(), read);
+        } catch (IllegalStateException _) {
+            // The second try is for a gateway that has gone meanwhile.
+            return commits.read(group.id(), read);
+        }
     }
 
     /** @param added these start at their beginning, whatever the choice. The leader sees to it if their logs cannot be read now */
-    private CompletableFuture<UncommittedPartitions> store(
+    private UncommittedPartitions store(
+            AffectedPartitions affected,
+            StartOffset choice,
+            Set<PartitionOffsets> added,
+            List<PartitionOffsets> uncommitted) {
+        Map<TopicPartition, Long> wanted = limit.run(() -> wanted(affected, choice, added, uncommitted));
+        List<OffsetMove> stored;
+        try {
+            stored = commits.commit(affected.group().id(), wanted);
+        } catch (RuntimeException e) {
+            return limit.run(() -> report(affected, List.of(), uncommitted))
+                    .setFailure(UpstreamErrors.messageOf(e))
+                    .build();
+        }
+        List<PartitionOffsets> atRisk = uncommitted.stream()
+                .filter(each -> !wanted.containsKey(keyOf(each)) && !added.contains(each))
+                .toList();
+        return limit.run(() -> report(affected, stored, atRisk)).build();
+    }
+
+    private static Map<TopicPartition, Long> wanted(
             AffectedPartitions affected,
             StartOffset choice,
             Set<PartitionOffsets> added,
@@ -174,19 +198,7 @@ public record StartOffsets(LocalGroups groups, FirstCommits commits, Executor th
                 wanted.put(keyOf(each), offset);
             }
         }
-        return commits.commit(affected.group().id(), wanted)
-                .handle((stored, failure) -> failure == null
-                        ? report(
-                                        affected,
-                                        stored,
-                                        uncommitted.stream()
-                                                .filter(each ->
-                                                        !wanted.containsKey(keyOf(each)) && !added.contains(each))
-                                                .toList())
-                                .build()
-                        : report(affected, List.of(), uncommitted)
-                                .setFailure(messageOf(failure))
-                                .build());
+        return wanted;
     }
 
     /** The end of a partition that is paused already lies after the records that were written in the pause. */
@@ -226,14 +238,20 @@ public record StartOffsets(LocalGroups groups, FirstCommits commits, Executor th
     }
 
     /** Those that lack an offset, and get none from the leader. If the brokers do not say which those are, it names all. */
-    CompletableFuture<List<UncommittedPartitions.Partition>> atRiskAmong(
-            GroupSnapshot snapshot, List<PartitionOffsets> partitions) {
-        return addedAmong(snapshot, partitions)
-                .exceptionally(failure -> Set.of())
-                .thenApply(added -> partitions.stream()
-                        .filter(each -> each.lacksUsableCommit() && !added.contains(each))
-                        .map(each -> atRisk(each).build())
-                        .toList());
+    List<UncommittedPartitions.Partition> atRiskAmong(GroupSnapshot snapshot, List<PartitionOffsets> partitions) {
+        Set<PartitionOffsets> added = addedIfKnown(snapshot, partitions);
+        return partitions.stream()
+                .filter(each -> each.lacksUsableCommit() && !added.contains(each))
+                .map(each -> atRisk(each).build())
+                .toList();
+    }
+
+    private Set<PartitionOffsets> addedIfKnown(GroupSnapshot snapshot, List<PartitionOffsets> partitions) {
+        try {
+            return addedAmong(snapshot, partitions);
+        } catch (RuntimeException _) {
+            return Set.of();
+        }
     }
 
     /** After an expired commit, all records that are left are new to the group. */
@@ -246,13 +264,5 @@ public record StartOffsets(LocalGroups groups, FirstCommits commits, Executor th
 
     private static TopicPartition keyOf(PartitionOffsets offsets) {
         return new TopicPartition(offsets.topic(), offsets.partition());
-    }
-
-    private static UncommittedPartitions failed(String why) {
-        return UncommittedPartitions.newBuilder().setFailure(why).build();
-    }
-
-    private static String messageOf(Throwable failure) {
-        return String.valueOf(Futures.unwrap(failure).getMessage());
     }
 }

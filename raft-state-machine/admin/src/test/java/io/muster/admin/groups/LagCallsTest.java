@@ -3,6 +3,7 @@ package io.muster.admin.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.muster.admin.call.WorkLimit;
 import io.muster.admin.health.LagHistory;
 import io.muster.admin.health.LeaderFacts;
 import io.muster.admin.health.SamplerSetup;
@@ -19,10 +20,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class LagCallsTest {
+    private final WorkLimit limit = new WorkLimit("lag", 1);
     private final LagCalls lags = lagCalls(Optional.of(LagCallsTest::tenRecordsEach));
+
+    @AfterEach
+    void stop() {
+        limit.close();
+    }
 
     @Test
     void lag_ofConsumers_namesTheCurrentOwner() {
@@ -32,8 +40,7 @@ final class LagCallsTest {
         GroupDetails.Member.Builder b = group.addMembersBuilder().setMemberId("b");
         b.getTargetBuilder().addPartitionsBuilder().setTopic("t").addAllPartitions(List.of(1, 2, 11));
 
-        GroupLagResponse lag =
-                lags.of(group.build(), LeaderFacts.NONE, LagCallsTest::noRoll).join();
+        GroupLagResponse lag = lags.of(group.build(), LeaderFacts.NONE, LagCallsTest::noRoll);
 
         assertThat(lines(lag)).containsExactly("t-0 - a", "t-1 9 a", "t-2 8 ", "t-11 0 ");
         assertThat(lag.getTotalLag()).isEqualTo(17);
@@ -48,8 +55,7 @@ final class LagCallsTest {
         GroupDetails.Member.Builder b = group.addMembersBuilder().setMemberId("b");
         b.getCurrentBuilder().addStandbyBuilder().setSubtopologyId("0").addPartitions(1);
 
-        assertThat(lines(lags.of(group.build(), LeaderFacts.NONE, LagCallsTest::noRoll)
-                        .join()))
+        assertThat(lines(lags.of(group.build(), LeaderFacts.NONE, LagCallsTest::noRoll)))
                 .containsExactly("left-1 9 a", "right-1 9 a");
     }
 
@@ -69,9 +75,7 @@ final class LagCallsTest {
                 .setSubtopologyId("0")
                 .addSourceTopics("kept");
 
-        GroupLagResponse lag = lags.of(
-                        group.build(), LeaderFacts.NONE, request -> CompletableFuture.completedFuture(versions.build()))
-                .join();
+        GroupLagResponse lag = lags.of(group.build(), LeaderFacts.NONE, request -> versions.build());
 
         assertThat(lines(lag)).containsExactly("added-1 9 new", "kept-1 9 old");
     }
@@ -83,19 +87,19 @@ final class LagCallsTest {
         GroupDetails group = GroupDetails.getDefaultInstance();
 
         Throwable unconfigured =
-                catchThrowable(lagCalls(Optional.empty()).of(group, LeaderFacts.NONE, LagCallsTest::noRoll)::join);
-        Throwable failed = catchThrowable(failing.of(group, LeaderFacts.NONE, LagCallsTest::noRoll)::join);
+                catchThrowable(() -> lagCalls(Optional.empty()).of(group, LeaderFacts.NONE, LagCallsTest::noRoll));
+        Throwable failed = catchThrowable(() -> failing.of(group, LeaderFacts.NONE, LagCallsTest::noRoll));
 
         assertThat(ErrorDetails.reasonOf(unconfigured)).isEqualTo("NO_UPSTREAM");
         assertThat(ErrorDetails.reasonOf(failed)).isEqualTo("UPSTREAM_FAILED");
         assertThat(failed).hasMessageEndingWith("the committed offsets cannot be read: no answer");
     }
 
-    private static LagCalls lagCalls(Optional<BrokerOffsets> offsets) {
-        return new LagCalls(offsets, new LagHistory(SamplerSetup.OFF, InstantSource.system()), Runnable::run);
+    private LagCalls lagCalls(Optional<BrokerOffsets> offsets) {
+        return new LagCalls(offsets, new LagHistory(SamplerSetup.OFF, InstantSource.system()), limit);
     }
 
-    private static CompletableFuture<GroupTopology> noRoll(DescribeTopologyRequest request) {
+    private static GroupTopology noRoll(DescribeTopologyRequest request) {
         throw new AssertionError("only a roll needs the versions");
     }
 

@@ -1,11 +1,9 @@
 package io.muster.admin.nodes;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.muster.session.BrokerListing;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -22,9 +20,7 @@ class ListBrokersCallsTest {
     void silentBrokers_failWithTheReason() {
         BrokerListing silent = () -> CompletableFuture.failedFuture(new IOException("connection refused"));
 
-        assertThat(new ListBrokersCalls(Optional.of(silent)).list())
-                .failsWithin(Duration.ZERO)
-                .withThrowableThat()
-                .withMessageContainingAll("FAILED_PRECONDITION", "no broker answers: connection refused");
+        assertThatThrownBy(new ListBrokersCalls(Optional.of(silent))::list)
+                .hasMessageContainingAll("FAILED_PRECONDITION", "no broker answers: connection refused");
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import io.muster.admin.IdleNode;
+import io.muster.admin.call.CallThreads;
+import io.muster.admin.call.WorkLimit;
 import io.muster.rpc.GatewayStream;
 import io.muster.rpc.RecordedFrames;
 import io.muster.rpc.client.AdminPeers;
@@ -21,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,21 +31,18 @@ import org.junit.jupiter.api.Test;
 class NodeStatusCallsTest {
     private final CountDownLatch digested = new CountDownLatch(1);
     private final Scheduler timer = new Scheduler("timer");
-    private final Scheduler digestThread = new Scheduler("digest");
+    private final WorkLimit limit = new WorkLimit("status", 2);
+    private final WorkLimit digestLimit = new WorkLimit("digest", 1);
     private final ConnectedGateways gateways = new ConnectedGateways(new OneShard(), timer);
     private final CompletableFuture<Optional<ClaimCounts>> claims = new CompletableFuture<>();
     private final NodeStatusCalls states = new NodeStatusCalls(
-            OneShard.NODE,
-            new SlowlyDigested(),
-            new AdminPeers(List.of(), null),
-            gateways,
-            ForkJoinPool.commonPool(),
-            digestThread);
+            OneShard.NODE, new SlowlyDigested(), new AdminPeers(List.of(), null), gateways, limit, digestLimit);
 
     @AfterEach
     void stop() {
         digested.countDown();
-        digestThread.close();
+        limit.close();
+        digestLimit.close();
         timer.shutdownNow();
     }
 
@@ -128,7 +126,7 @@ class NodeStatusCallsTest {
     }
 
     private CompletableFuture<AdminWire.NodeState> ask(boolean digests) {
-        return states.ofThisNode(digests);
+        return CallThreads.start(() -> states.ofThisNode(digests));
     }
 
     /** A node whose store is so large that its digest waits for the test. */

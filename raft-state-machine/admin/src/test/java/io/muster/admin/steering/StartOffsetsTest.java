@@ -7,14 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Context;
+import io.grpc.Deadline;
 import io.muster.admin.AdminNode;
+import io.muster.admin.call.CallThreads;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.admin.call.LocalGroups;
+import io.muster.admin.call.WorkLimit;
 import io.muster.core.GroupStory;
 import io.muster.core.collection.Partitions;
 import io.muster.core.consumer.ConsumerStoryScript;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
+import io.muster.core.message.CommitCommand;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.value.steering.ConstraintRequest;
 import io.muster.core.value.steering.PartitionOffsets;
@@ -24,13 +28,16 @@ import io.muster.rpc.proto.AdminWire.StartOffset;
 import io.muster.rpc.proto.AdminWire.UncommittedPartitions;
 import io.muster.rpc.proto.AdminWire.UncommittedPartitions.Partition;
 import io.muster.session.OneShard;
-import io.muster.support.Scheduler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,16 +48,18 @@ final class StartOffsetsTest {
 
     private final ConsumerStoryScript script = new ConsumerStoryScript();
     private final AdminNode node = new AdminNode("node1", "node1");
+    private final WorkLimit limit = new WorkLimit("offsets", 1);
     private final StartOffsets offsets = new StartOffsets(
             new LocalGroups(node, new LeaderCalls(OneShard.NODE, node, new AdminPeers(List.of(), null))),
             new FirstCommits(node, (_, operation, report) -> answer(operation, report)),
-            Runnable::run);
+            limit);
 
     private long committedInFirst = NONE;
     private boolean hasLeader = true;
     private boolean isSilent;
     private Optional<BrokerOutcome> readFailure = Optional.empty();
     private BrokerOutcome commitOutcome = new BrokerOutcome.OffsetsSet();
+    private Consumer<Consumer<BrokerOutcome>> onCommit = report -> report.accept(commitOutcome);
 
     StartOffsetsTest() throws IOException {
         node.story = Optional.of(script.story());
@@ -65,6 +74,7 @@ final class StartOffsetsTest {
 
     @AfterEach
     void stop() {
+        limit.close();
         node.close();
     }
 
@@ -93,10 +103,51 @@ final class StartOffsetsTest {
     void pause_whoseReadTimesOut_isRefused() {
         isSilent = true;
 
-        try (Scheduler timer = new Scheduler("deadline");
-                Context.CancellableContext call = Context.current().withDeadlineAfter(0, TimeUnit.SECONDS, timer)) {
+        // The deadline is always a millisecond away: its clock stands still, and its timer gets no thread.
+        Deadline near = Deadline.after(1, TimeUnit.MILLISECONDS, new Deadline.Ticker() {
+            @Override
+            public long nanoTime() {
+                return 0;
+            }
+        });
+        try (Context.CancellableContext call =
+                Context.current().withDeadline(near, new ScheduledThreadPoolExecutor(1, _ -> null))) {
             call.run(() -> assertNeedsNone("the brokers did not answer in time"));
         }
+    }
+
+    @Test
+    void pause_whoseCallerLeavesDuringTheCommit_isNotSubmitted_andSettlesItsAdmission() {
+        // Given
+        CompletableFuture<Consumer<BrokerOutcome>> commit = new CompletableFuture<>();
+        onCommit = commit::complete;
+        Context.CancellableContext call = Context.ROOT.withCancellation();
+        CompletableFuture<?> paused = CallThreads.start(call, () -> pause(EARLIER, START_OFFSET_LATEST));
+        assertThat(commit).succeedsWithin(Duration.ofSeconds(60));
+
+        // When
+        call.close();
+        assertThat(paused)
+                .failsWithin(Duration.ofSeconds(60))
+                .withThrowableThat()
+                .withMessageContaining("CANCELLED");
+        commit.join().accept(commitOutcome);
+
+        // Then
+        Awaitility.await().until(() -> node.commands.getLast() instanceof CommitCommand.Settled);
+        assertThat(node.commands).noneMatch(OperatorCommand.Pause.class::isInstance);
+    }
+
+    @Test
+    void freeze_ofACallThatHasEnded_isNotSubmitted() {
+        Context.CancellableContext call = Context.ROOT.withCancellation();
+        call.close();
+        OperatorCommand freeze = new OperatorCommand.Freeze(GroupStory.GROUP, 60_000, false, "");
+
+        assertThatThrownBy(() -> call.call(() -> offsets.around(freeze, START_OFFSET_LATEST)))
+                .hasMessageContaining("CANCELLED");
+
+        assertThat(node.commands).doesNotContain(freeze);
     }
 
     @Test
@@ -126,7 +177,7 @@ final class StartOffsetsTest {
 
     private List<Integer> atRisk() {
         List<PartitionOffsets> sought = List.of(offsetsOf(EARLIER), offsetsOf(ADDED));
-        return offsets.atRiskAmong(script.story().snapshot().snapshot(), sought).join().stream()
+        return offsets.atRiskAmong(script.story().snapshot().snapshot(), sought).stream()
                 .map(Partition::getPartition)
                 .toList();
     }
@@ -146,13 +197,12 @@ final class StartOffsetsTest {
         PartitionScope scope = PartitionScope.of(Partitions.of("foo", partition));
         return offsets.around(
                         new OperatorCommand.Pause(GroupStory.GROUP, scope, new ConstraintRequest("ops", 0, "")), choice)
-                .join()
                 .getUncommitted();
     }
 
     private void answer(BrokerOperation operation, Consumer<BrokerOutcome> report) {
         if (!(operation instanceof BrokerOperation.ReadOffsets read)) {
-            report.accept(commitOutcome);
+            onCommit.accept(report);
         } else if (!isSilent) {
             List<PartitionOffsets> all = new ArrayList<>();
             read.scope().partitions().forEach((_, number) -> all.add(offsetsOf(number)));
