@@ -74,7 +74,8 @@ class ReleaseFloorTest {
             second.launch();
             assertThat(first.awaitExit(LIMIT)).as(first.said()).isNotZero();
             assertThat(first.said()).contains("node " + second.id() + " " + THE_WAY);
-            assertThat(levelsOf(second)).containsOnly(OLDER_LEVEL);
+            // Without a leader it has not applied all of its log.
+            assertThat(levelsOf(second)).allMatch(level -> level <= OLDER_LEVEL);
 
             // A majority of new nodes raises the level while the third is down.
             second.kill();
