@@ -30,7 +30,6 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.slf4j.Logger;
@@ -68,18 +67,11 @@ public final class JoinClient implements AutoCloseable {
                 NodeDirectoryCodec.decode(reply.getNodes()));
     }
 
-    /** How many nodes it reaches, or 0 if it does not say; within a second. */
+    /** How many nodes it reaches; within a second. */
     int ping() throws IOException {
-        try {
-            return JoinWire.PingReply.parseFrom(
-                            call(JoinMethods.PING, JoinWire.PingRequest.newBuilder(), STATE_TIMEOUT_MILLIS))
-                    .getReachedNodes();
-        } catch (IOException e) {
-            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
-                return 0; // an older release has answered
-            }
-            throw e;
-        }
+        return JoinWire.PingReply.parseFrom(
+                        call(JoinMethods.PING, JoinWire.PingRequest.newBuilder(), STATE_TIMEOUT_MILLIS))
+                .getReachedNodes();
     }
 
     /** What it knows of the cluster's nodes. */
@@ -135,9 +127,7 @@ public final class JoinClient implements AutoCloseable {
                     file,
                     snapshot.resolve(Path.of(file.getName()).getFileName()));
         }
-        if (!copy.getConfiguration().isEmpty()) {
-            directories.prepareVoters(copy.getConfiguration().toByteArray());
-        }
+        directories.prepareVoters(copy.getConfiguration().toByteArray());
         end(copy.getCopyId());
         return Optional.of(index);
     }

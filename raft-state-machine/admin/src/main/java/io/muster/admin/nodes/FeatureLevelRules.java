@@ -12,7 +12,10 @@ public final class FeatureLevelRules {
 
     /** The highest level that all of these nodes read. */
     public static int common(List<AdminWire.NodeState> nodes) {
-        return nodes.stream().mapToInt(FeatureLevelRules::supported).min().orElse(FeatureLevel.FIRST);
+        return nodes.stream()
+                .mapToInt(AdminWire.NodeState::getSupportedFeatureLevel)
+                .min()
+                .orElse(FeatureLevel.FLOOR);
     }
 
     /**
@@ -25,9 +28,9 @@ public final class FeatureLevelRules {
             if (!node.getReachable()) {
                 return Optional.of("Node " + node.getNodeId() + " does not answer, so it is not known what it reads.");
             }
-            if (supported(node) < level) {
-                return Optional.of("Node " + node.getNodeId() + " reads no feature level above " + supported(node)
-                        + "; upgrade it first.");
+            if (node.getSupportedFeatureLevel() < level) {
+                return Optional.of("Node " + node.getNodeId() + " reads no feature level above "
+                        + node.getSupportedFeatureLevel() + "; upgrade it first.");
             }
         }
         return olderGateway(nodes, level == 0 ? common(nodes) : level);
@@ -41,10 +44,5 @@ public final class FeatureLevelRules {
                 .min(Map.Entry.comparingByKey())
                 .map(gateway -> "Gateway " + gateway.getKey() + " reads no feature level above " + gateway.getValue()
                         + "; upgrade it first.");
-    }
-
-    /** Nodes of the first version report no level. */
-    private static int supported(AdminWire.NodeState node) {
-        return Math.max(FeatureLevel.FIRST, node.getSupportedFeatureLevel());
     }
 }

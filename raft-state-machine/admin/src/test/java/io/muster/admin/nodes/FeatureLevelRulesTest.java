@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FeatureLevelRulesTest {
-    private final AdminWire.NodeState first = node("n1", 0, true);
+    private final AdminWire.NodeState first = node("n1", 1, true);
     private final AdminWire.NodeState newer = node("n2", 3, true);
 
     @Test

@@ -20,7 +20,7 @@ import io.muster.core.value.topology.TopologyVersion;
  * {@code DecisionContext.featureLevel} first. It joins {@link #SUPPORTED} if no release has that level yet, and raises it otherwise.
  */
 public final class FeatureLevel {
-    /** The level of a shard that was never raised; a shard that is new starts at that of its first leader. */
+    /** The level of a store that names none. A new shard starts at that of its first leader. */
     public static final int FIRST = 1;
 
     /** The level of 0.7.0, the oldest release that can run beside this one. No decision is made below it (ADR 2). */
@@ -31,9 +31,6 @@ public final class FeatureLevel {
 
     /** The level from which a pool can store that its members may be reading at the brokers. */
     public static final int POOLS_AWAY = 13;
-
-    /** The level from which the log has every connection on which a commit may be in flight. */
-    public static final int ROUTINE_COMMITS = 10;
 
     /** The highest level that this version reads. */
     public static final int SUPPORTED = 13;
