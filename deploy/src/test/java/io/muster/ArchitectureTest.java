@@ -240,6 +240,14 @@ final class ArchitectureTest {
                     .and(not(target(nameMatching("ofLiteral|getAddress")))));
 
     @ArchTest
+    static final ArchRule engine_knowsConsumerGroupsByTheirLogicOnly = noClasses()
+            .that()
+            .haveNameMatching("io\\.muster\\.core\\.(GroupEngine|GroupTypes|Dispatch).*")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(packages("core.consumer core.migration"))
+                    .and(DescribedPredicate.not(JavaClass.Predicates.simpleName("ConsumerGroupLogic"))));
+
+    @ArchTest
     static final ArchRule core_readsNoClockAndNoRandom = noClasses()
             .that()
             .resideInAPackage(CORE)

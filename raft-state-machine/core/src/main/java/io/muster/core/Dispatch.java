@@ -1,8 +1,5 @@
 package io.muster.core;
 
-import io.muster.core.consumer.LeftoverOffsets;
-import io.muster.core.consumer.StallRepairs;
-import io.muster.core.consumer.UsableOffsets;
 import io.muster.core.group.CommitValidation;
 import io.muster.core.group.Disconnects;
 import io.muster.core.group.Freezes;
@@ -29,7 +26,6 @@ import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.message.Response.Refused;
 import io.muster.core.message.StreamsCommand;
-import io.muster.core.migration.Adoption;
 import io.muster.core.seek.SeekLogic;
 import io.muster.core.seek.SeekValidation;
 import io.muster.core.state.ClaimRules;
@@ -62,7 +58,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
     Optional<GroupLogic<?, ?>> run() {
         return switch (arrival.command()) {
             case ConsumerCommand command -> toType(types.consumer(), command);
-            case StreamsCommand command -> toStreams(command);
+            case StreamsCommand command -> toType(types.streams(), command);
             case CommitCommand command -> commitCommand(command);
             case InternalCommand command -> {
                 Optional<GroupLogic<?, ?>> logic = internalCommand(command);
@@ -74,18 +70,9 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         };
     }
 
-    private Optional<GroupLogic<?, ?>> toStreams(StreamsCommand command) {
-        if (command instanceof MemberHeartbeat join && join.joins()) {
-            Adoption.makeWayForStreams(draft);
-        }
-        return toType(types.streams(), command);
-    }
-
     private <C extends Command> Optional<GroupLogic<?, ?>> toType(GroupLogic<C, ?> logic, C command) {
-        if (command instanceof MemberHeartbeat join && join.joins() && !claims.mayKeep(draft)) {
-            // The member has given up everything. Its join waits for the claim, which must not wait for the member.
-            draft.findMember(join.memberId())
-                    .ifPresent(member -> ifExists(own -> own.remove(draft, List.of(member), Reason.FENCED, AFTER_GAP)));
+        if (command instanceof MemberHeartbeat join && join.joins()) {
+            beforeJoin(join);
         }
         if (draft.group().is(logic.type()) || command instanceof MemberHeartbeat || command instanceof ClassicCommand) {
             logic.accept(draft, index, arrival, command);
@@ -97,10 +84,21 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                         : GroupValidation.notOfType(draft, logic.type()));
     }
 
+    private void beforeJoin(MemberHeartbeat join) {
+        if (!draft.group().is(join.groupType())) {
+            ifExists(own -> own.onJoinOfOtherType(draft));
+        }
+        if (!claims.mayKeep(draft)) {
+            // The member has given up everything. Its join waits for the claim, which must not wait for the member.
+            draft.findMember(join.memberId())
+                    .ifPresent(member -> ifExists(own -> own.remove(draft, List.of(member), Reason.FENCED, AFTER_GAP)));
+        }
+    }
+
     private Optional<GroupLogic<?, ?>> groupCommand(GroupCommand command) {
         return switch (command) {
             case GroupCommand.Describe describe -> describe(describe);
-            case GroupCommand.Delete _ -> unlessSeeking(logic -> claims.delete(draft, index, arrival));
+            case GroupCommand.Delete _ -> delete();
             case GroupCommand.Release _ -> release();
             case GroupCommand.RemoveMembers remove ->
                 answerAndConclude(logic -> logic.removeMembers(draft, index, remove));
@@ -128,24 +126,17 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                         : GroupValidation.notOfType(draft, describe.type()));
     }
 
+    /** A group that does not exist may wait to become a consumer group. */
     private Optional<GroupLogic<?, ?>> release() {
-        if (!draft.group().exists() && Adoption.isRequested(draft.group())) {
-            Adoption.onRelease(draft);
-            draft.forgetIfNothingIsLeft();
-            return reply(new Response.Done());
+        GroupLogic<?, ?> logic = types.of(draft.group()).orElse(types.consumer());
+        Optional<Refused> refusal =
+                logic.releaseRefusal(draft.group()).or(() -> SeekValidation.whileRunning(draft.group()));
+        if (refusal.isPresent()) {
+            return reply(refusal.get());
         }
-        Optional<String> obstacle = Adoption.mixedAssignors(draft.group());
-        if (obstacle.isPresent()) {
-            return reply(new Refused(GroupError.INCONSISTENT_GROUP_PROTOCOL, obstacle.get()));
-        }
-        return unlessSeeking(logic -> {
-            Adoption.onRelease(draft);
-            if (logic.beginDowngrade(draft)) {
-                reply(new Response.Done());
-            } else {
-                claims.release(draft, index, arrival);
-            }
-        });
+        return logic.beginRelease(draft)
+                ? reply(new Response.Done())
+                : answer(_ -> claims.release(draft, index, arrival));
     }
 
     private Optional<GroupLogic<?, ?>> alterConfigs(GroupCommand.AlterConfigs alter) {
@@ -153,7 +144,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                         alter.changes(), draft.context().config())
                 .or(() -> GroupConfigUpdates.validateLevel(
                         alter.changes(), draft.context().featureLevel()))
-                .or(() -> Adoption.validate(draft, alter.changes()))
+                .or(() -> types.of(draft.group()).flatMap(logic -> logic.validateConfigs(draft, alter.changes())))
                 .or(() -> LoadPlans.validate(draft, types.consumer(), alter.changes()));
         if (error.isPresent()) {
             return reply(new Refused(
@@ -172,9 +163,9 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         return ifExists(logic -> logic.onConfigsChanged(draft));
     }
 
-    private Optional<GroupLogic<?, ?>> unlessSeeking(Consumer<GroupLogic<?, ?>> step) {
+    private Optional<GroupLogic<?, ?>> delete() {
         Optional<Refused> refusal = SeekValidation.whileRunning(draft.group());
-        return refusal.isPresent() ? reply(refusal.get()) : answer(step);
+        return refusal.isPresent() ? reply(refusal.get()) : answer(_ -> claims.delete(draft, index, arrival));
     }
 
     private Optional<GroupLogic<?, ?>> operatorCommand(OperatorCommand command) {
@@ -205,8 +196,8 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
             case OperatorCommand.RollBackTopology rollBack ->
                 ifStreams(() -> TopologyRollbacks.rollBack(draft, index, rollBack.version(), StreamsGroupEpoch::raise));
             case OperatorCommand.BalanceLoad balance -> answer(logic -> reply(LoadPlans.apply(draft, logic, balance)));
-            case OperatorCommand.RepairStall stall -> done(() -> new StallRepairs(draft).onStall(stall));
-            case OperatorCommand.EndRepair end -> done(() -> new StallRepairs(draft).onOffsetChanged(end));
+            case OperatorCommand.RepairStall stall -> done(() -> ifExists(logic -> logic.onStall(draft, stall)));
+            case OperatorCommand.EndRepair end -> done(() -> ifExists(logic -> logic.onStallEnded(draft, end)));
         };
     }
 
@@ -332,7 +323,8 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
                     THAW -> ifExists(logic -> logic.onTimer(draft, fired));
             case SEEK -> ifExists(logic -> seeks(logic).onTimer());
             case OFFSET_CHECK_RETRY, OFFSET_CHECK_TIMEOUT -> {
-                new UsableOffsets(claims, draft).onTimer(fired.timer());
+                // These change no member, so there is nothing to conclude.
+                ifExists(logic -> logic.onTimer(draft, fired));
                 yield Optional.empty();
             }
             case WAIT_DEADLINE -> Optional.empty();
@@ -347,8 +339,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
 
     private Optional<GroupLogic<?, ?>> onBrokersAnswered(InternalCommand.BrokersAnswered reported) {
         ifExists(logic -> seeks(logic).onReport(reported));
-        new LeftoverOffsets(claims, draft).onReport(reported);
-        new UsableOffsets(claims, draft).onReport(reported);
+        types.onReport(draft, reported);
         if (claims.onReport(draft, reported, arrival.arrivedAtMillis())) {
             ifExists(logic -> logic.removeAll(draft, AFTER_GAP));
         }

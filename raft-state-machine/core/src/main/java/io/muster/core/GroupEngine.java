@@ -2,9 +2,6 @@ package io.muster.core;
 
 import io.muster.core.claim.ClaimLogic;
 import io.muster.core.consumer.ConsumerGroupLogic;
-import io.muster.core.consumer.LeftoverOffsets;
-import io.muster.core.consumer.StallRepairs;
-import io.muster.core.consumer.UsableOffsets;
 import io.muster.core.group.GroupLogic;
 import io.muster.core.group.PoolRules;
 import io.muster.core.load.Layout;
@@ -68,7 +65,13 @@ public final class GroupEngine {
         return decide(group, arrivals, context, List.of());
     }
 
-    /** @param storedHistory the group's history, oldest first; needed only if an arrival {@link #showsHistory shows it} */
+    /**
+     * The steps of every decision. The arrivals change the members first, so that one target serves them all. Seeks and the types' own
+     * work follow, because they wait for partitions that the members have just given up. Any of these steps may need the claim, which
+     * therefore concludes after them. The remaining steps only record or read the result.
+     *
+     * @param storedHistory the group's history, oldest first; needed only if an arrival {@link #showsHistory shows it}
+     */
     public Decision decide(
             Group group, List<Arrival> arrivals, DecisionContext context, List<HistoryEntry> storedHistory) {
         GroupDraft draft = new GroupDraft(group, context, this::evolve, storedHistory);
@@ -78,9 +81,7 @@ public final class GroupEngine {
         if (draft.group().isSeeking()) {
             new SeekLogic(claims, types.of(draft.group()).orElseThrow(), draft).advance();
         }
-        new StallRepairs(draft).advance();
-        new LeftoverOffsets(claims, draft).advance();
-        new UsableOffsets(claims, draft).advance(arrivals);
+        types.advance(draft, arrivals);
         claims.conclude(draft, arrivals);
         draft.endRebalanceIfStable();
         MemberConnections.recordAnswered(draft, arrivals);

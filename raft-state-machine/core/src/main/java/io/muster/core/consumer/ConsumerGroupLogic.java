@@ -14,6 +14,8 @@ import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.InternalCommand.TargetComputed;
+import io.muster.core.message.OperatorCommand;
+import io.muster.core.message.Response;
 import io.muster.core.migration.Adoption;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.ClaimRules;
@@ -32,18 +34,22 @@ import io.muster.core.value.steering.HypotheticalChange;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Decides for consumer groups (KIP-848). */
 public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, ConsumerGroupRecord> {
+    private final ClaimRules claims;
     private final ConsumerMembership membership;
     private final ClassicMembership classicMembership;
     private final ConsumerReconciler steps;
 
     public ConsumerGroupLogic(ClaimRules claims) {
         super(GroupType.CONSUMER, ConsumerGroupEpoch.REMOVAL, ConsumerGroupEpoch.STEERING);
+        this.claims = claims;
         this.membership = new ConsumerMembership(claims);
         this.classicMembership = new ClassicMembership(claims, membership);
         this.steps = new ConsumerReconciler(claims);
@@ -79,9 +85,66 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
         super.onLoaded(draft);
     }
 
+    /**
+     * A repair goes first, because the end of its pause makes a scan for usable offsets due, which then begins in the same decision. The
+     * other two read offsets only while no commit of the partitions is in flight, and each one's commit counts as such. The check of
+     * leftover offsets takes its turn first, because it gives up after its timeout, and the scan should see the corrected offsets.
+     */
     @Override
-    public boolean beginDowngrade(GroupDraft draft) {
-        return Downgrade.onRequest(draft);
+    public void advance(GroupDraft draft, List<Arrival> arrivals) {
+        new StallRepairs(draft).advance();
+        new LeftoverOffsets(claims, draft).advance();
+        new UsableOffsets(claims, draft).advance(arrivals);
+    }
+
+    /** At most one of them has asked. */
+    @Override
+    public void onReport(GroupDraft draft, InternalCommand.BrokersAnswered report) {
+        new LeftoverOffsets(claims, draft).onReport(report);
+        new UsableOffsets(claims, draft).onReport(report);
+    }
+
+    @Override
+    public void onTimer(GroupDraft draft, InternalCommand.TimerFired fired) {
+        TimerKey.Kind kind = fired.timer().kind();
+        if (kind == TimerKey.Kind.OFFSET_CHECK_RETRY || kind == TimerKey.Kind.OFFSET_CHECK_TIMEOUT) {
+            new UsableOffsets(claims, draft).onTimer(fired.timer());
+        }
+    }
+
+    @Override
+    public void onStall(GroupDraft draft, OperatorCommand.RepairStall stall) {
+        new StallRepairs(draft).onStall(stall);
+    }
+
+    @Override
+    public void onStallEnded(GroupDraft draft, OperatorCommand.EndRepair end) {
+        new StallRepairs(draft).onOffsetChanged(end);
+    }
+
+    @Override
+    public Optional<Response.Refused> releaseRefusal(Group group) {
+        return Adoption.mixedAssignors(group)
+                .map(why -> new Response.Refused(GroupError.INCONSISTENT_GROUP_PROTOCOL, why));
+    }
+
+    @Override
+    public boolean beginRelease(GroupDraft draft) {
+        if (draft.group().exists()) {
+            Adoption.onRelease(draft);
+            return Downgrade.onRequest(draft);
+        }
+        return Adoption.withdrawRequest(draft);
+    }
+
+    @Override
+    public void onJoinOfOtherType(GroupDraft draft) {
+        Adoption.makeWayForStreams(draft);
+    }
+
+    @Override
+    public Optional<String> validateConfigs(GroupDraft draft, Map<String, Optional<String>> changes) {
+        return Adoption.validate(draft, changes);
     }
 
     @Override

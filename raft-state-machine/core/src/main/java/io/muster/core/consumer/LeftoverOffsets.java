@@ -20,12 +20,12 @@ import java.util.List;
  * Corrects the offsets that members have committed for a deleted topic before its successor was noticed. One beyond the new topic's end
  * cannot be that topic's. The partitions get no owner meanwhile, so a failure ends the check and leaves the offsets as Kafka would.
  */
-public record LeftoverOffsets(ClaimRules claims, GroupDraft draft) implements OwnOffsets.Listener {
+record LeftoverOffsets(ClaimRules claims, GroupDraft draft) implements OwnOffsets.Listener {
     /** Leaves time for a new leader's fence. Members that commit without a pause could keep the check from ending. */
     private static final long TIMEOUT_MILLIS = 10_000;
 
-    /** Reads the offsets once no commit of them is in flight. Called at the end of each decision, before the claim concludes. */
-    public void advance() {
+    /** Reads the offsets once no commit of them is in flight. */
+    void advance() {
         Partitions<String> unchecked = state().unchecked();
         if (unchecked.isEmpty()) {
             return;
@@ -40,7 +40,7 @@ public record LeftoverOffsets(ClaimRules claims, GroupDraft draft) implements Ow
         }
     }
 
-    public void onReport(InternalCommand.BrokersAnswered report) {
+    void onReport(InternalCommand.BrokersAnswered report) {
         offsets().onReport(report, this);
     }
 

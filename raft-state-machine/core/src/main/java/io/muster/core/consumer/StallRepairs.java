@@ -32,7 +32,7 @@ import java.util.UUID;
  * Repairs a partition that the sampler has found stalled (ADR 37). It goes back to its member, then to one other member, and then nowhere.
  * No other partition changes hands, except those that {@code range} keeps with it.
  */
-public record StallRepairs(GroupDraft draft) {
+record StallRepairs(GroupDraft draft) {
     /** An eager member restarts all its partitions, so one step may cure several. They need time to show it. */
     private static final long STEP_GAP_MILLIS = 20_000;
 
@@ -40,7 +40,7 @@ public record StallRepairs(GroupDraft draft) {
     private static final int MAX_TEXT_LENGTH = 1_000;
 
     /** Does nothing while the group is busy with something else. The next sample asks again. */
-    public void onStall(RepairStall stall) {
+    void onStall(RepairStall stall) {
         Optional<Repair> earlier = group().repairs().of(stall.partition());
         if (!mayAct(stall)
                 || earlier.filter(repair -> repair.offset() != stall.offset()).isPresent()) {
@@ -161,8 +161,8 @@ public record StallRepairs(GroupDraft draft) {
                                 + GroupConfigs.CONSUMER_START_OFFSET + "=latest gives each partition an offset.");
     }
 
-    /** Ends the wait for a revocation. Runs in every decision. */
-    public void advance() {
+    /** Ends the wait for a revocation. */
+    void advance() {
         for (Repair repair : group().repairs().recent()) {
             if (repair.awaitsRevocation()) {
                 ConsumerGroup.of(draft)
@@ -204,7 +204,7 @@ public record StallRepairs(GroupDraft draft) {
     }
 
     /** Only a client's commit shows that a repair has helped. A seek may have set the offset too. */
-    public void onOffsetChanged(EndRepair end) {
+    void onOffsetChanged(EndRepair end) {
         Optional<Repair> found = group().repairs()
                 .of(end.partition())
                 .filter(repair -> repair.offset() != end.offset() && !repair.awaitsRevocation());

@@ -45,7 +45,7 @@ import java.util.stream.IntStream;
  * offsets, for which only the partitions wait that nobody has been reading. Those that it finds are read again while commits are kept
  * out, and get their start. With the policy {@code added}, all this happens only while there are {@link AddedPartitions}, and only to them.
  */
-public record UsableOffsets(ClaimRules claims, GroupDraft draft) implements OwnOffsets.Listener {
+record UsableOffsets(ClaimRules claims, GroupDraft draft) implements OwnOffsets.Listener {
     /** Without progress. Longer than the brokers need to elect a partition's next leader, and than a gateway searches by time. */
     private static final long TIMEOUT_MILLIS = 20_000;
 
@@ -86,8 +86,8 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) implements OwnO
                 : (topic, number) -> true;
     }
 
-    /** Takes the next step if one is due. Called at the end of each decision, before the claim concludes. Costs O(1) at rest. */
-    public void advance(List<Arrival> arrivals) {
+    /** Takes the next step if one is due. Costs O(1) at rest. */
+    void advance(List<Arrival> arrivals) {
         if (!group().subscriptions().isNone()
                 && !GroupConfigs.startPolicy(draft.group(), draft.context()).coversAll()) {
             draft.emit(SubscriptionsSet.NONE);
@@ -121,7 +121,7 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) implements OwnO
         }
     }
 
-    public void onTimer(TimerKey timer) {
+    void onTimer(TimerKey timer) {
         if (draft.supersedes(timer) || !state().isWorking()) {
             return;
         }
@@ -192,7 +192,7 @@ public record UsableOffsets(ClaimRules claims, GroupDraft draft) implements OwnO
         return new ReadOffsets(id, PartitionScope.of(partitions), timeMillis, stable, PartitionOffsets.NONE, 0, true);
     }
 
-    public void onReport(InternalCommand.BrokersAnswered report) {
+    void onReport(InternalCommand.BrokersAnswered report) {
         offsets().onReport(report, this);
     }
 

@@ -8,6 +8,8 @@ import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.InternalCommand;
+import io.muster.core.message.OperatorCommand;
+import io.muster.core.message.Response;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
@@ -18,6 +20,8 @@ import io.muster.core.value.assignment.TaskAssignment;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.steering.HypotheticalChange;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -39,10 +43,29 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
     /** Removes members of a group of this type, and answers with one result per member. */
     void removeMembers(GroupDraft draft, int index, GroupCommand.RemoveMembers command);
 
-    /** Begins to give a group with members back to the brokers, if they can all go on there; returns whether it is on its way. */
-    default boolean beginDowngrade(GroupDraft draft) {
+    /** Why the group cannot go back to the brokers now; empty if it can. */
+    default Optional<Response.Refused> releaseRefusal(Group group) {
+        return Optional.empty();
+    }
+
+    /** Prepares to give the group back to the brokers. Returns whether that is all; if not, the claim has to leave. */
+    default boolean beginRelease(GroupDraft draft) {
         return false;
     }
+
+    /** A member of another type is about to join. It is refused if this group still exists afterwards. */
+    default void onJoinOfOtherType(GroupDraft draft) {}
+
+    /** Why this group cannot have these valid changes of its configs now; empty if it can. */
+    default Optional<String> validateConfigs(GroupDraft draft, Map<String, Optional<String>> changes) {
+        return Optional.empty();
+    }
+
+    /** The sampler has found a partition stalled. */
+    default void onStall(GroupDraft draft, OperatorCommand.RepairStall stall) {}
+
+    /** The sampler has found that a stalled partition's offset has changed. */
+    default void onStallEnded(GroupDraft draft, OperatorCommand.EndRepair end) {}
 
     /** Sets and ends an operator's constraints on groups of this type. */
     Steering steering();
@@ -87,6 +110,15 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
      * and answers them.
      */
     void conclude(GroupDraft draft, SortedMap<Integer, Arrival> accepted);
+
+    /**
+     * Takes the next steps of the work that this type does by itself. Called after {@link #conclude} in every decision, also for a group
+     * that does not exist or has another type, so that the work ends with its group. Must cost O(1) at rest.
+     */
+    default void advance(GroupDraft draft, List<Arrival> arrivals) {}
+
+    /** The brokers have answered an operation, which may be one that {@link #advance} began. Called for any group, as that method is. */
+    default void onReport(GroupDraft draft, InternalCommand.BrokersAnswered report) {}
 
     /** Removes these members, and raises the group epoch once if there are any. */
     void remove(GroupDraft draft, List<GroupMember> members, HistoryEntry.Reason reason, String detail);

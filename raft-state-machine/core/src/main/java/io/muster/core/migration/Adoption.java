@@ -182,6 +182,16 @@ public final class Adoption {
                         "The members have no assignor in common, so the brokers would refuse some of them. Finish their roll first.");
     }
 
+    /** Releases a group that does not exist. Returns whether its own config had asked for its adoption. */
+    public static boolean withdrawRequest(GroupDraft draft) {
+        boolean wasRequested = isRequested(draft.group());
+        if (wasRequested) {
+            onRelease(draft);
+            draft.forgetIfNothingIsLeft();
+        }
+        return wasRequested;
+    }
+
     /** A released group would otherwise be adopted again. */
     public static void onRelease(GroupDraft draft) {
         if (isEnabled(draft)
