@@ -111,7 +111,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
             case GroupCommand.OffsetsReset reset ->
                 done(() -> OffsetResets.note(draft, reset.setBy(), reset.moves(), reset.unlisted()));
             case GroupCommand.AlterConfigs alter -> alterConfigs(alter);
-            case GroupCommand.DescribeConfigs _ ->
+            case GroupCommand.DescribeConfigs _, GroupCommand.TryAdoption _ ->
                 reply(new Response.Configs(draft.group().configs()));
         };
     }

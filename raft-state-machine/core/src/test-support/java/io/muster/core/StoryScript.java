@@ -204,6 +204,7 @@ public abstract class StoryScript {
             case "describe" -> new GroupCommand.Describe(group, type);
             case "inspect" -> new OperatorCommand.Inspect(group);
             case "read-configs" -> new GroupCommand.DescribeConfigs(group);
+            case "try-adoption" -> new GroupCommand.TryAdoption(group);
             case "config" -> config(words.get(1));
             case "classic-leave" ->
                 new GroupCommand.RemoveMembers(group, List.of(new GroupCommand.MemberKey(words.get(1), "")), false);

@@ -78,7 +78,10 @@ public final class CommandCodec {
                         SeekCodec.decodeMoves(message.getOffsetsReset().getMovesList()),
                         message.getOffsetsReset().getUnlisted());
             case ALTER_CONFIGS -> alterConfigs(groupId, message.getAlterConfigs());
-            case DESCRIBE_CONFIGS -> new GroupCommand.DescribeConfigs(groupId);
+            case DESCRIBE_CONFIGS ->
+                message.getOnlyReads()
+                        ? new GroupCommand.DescribeConfigs(groupId)
+                        : new GroupCommand.TryAdoption(groupId);
             case UPDATE_TOPOLOGY_DESCRIPTION -> updateTopology(groupId, message.getUpdateTopologyDescription());
             case ADMIT_COMMIT -> admit(groupId, message.getAdmitCommit());
             case COMMIT_SETTLED -> settled(groupId, message.getCommitSettled());

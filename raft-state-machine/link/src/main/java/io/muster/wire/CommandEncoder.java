@@ -63,7 +63,9 @@ final class CommandEncoder {
             case GroupCommand.RenewSessions _ -> message.setRenewSessions(NOTHING);
             case GroupCommand.OffsetsReset reset -> message.setOffsetsReset(encode(reset));
             case GroupCommand.AlterConfigs alter -> message.setAlterConfigs(encode(alter));
-            case GroupCommand.DescribeConfigs _ -> message.setDescribeConfigs(NOTHING);
+            case GroupCommand.DescribeConfigs _ ->
+                message.setDescribeConfigs(NOTHING).setOnlyReads(true);
+            case GroupCommand.TryAdoption _ -> message.setDescribeConfigs(NOTHING);
             case OperatorCommand _, InternalCommand _ ->
                 throw new IllegalArgumentException("does not travel: " + command);
         };

@@ -65,6 +65,20 @@ class CodecTest {
         }
     }
 
+    /** 0.7.0 sends this message for both commands, and tries an adoption on receiving either. */
+    @Test
+    void tryAdoption_andDescribeConfigs_travelAsTheKindThatTheReleaseBeforeKnows() {
+        Wire.Command released = Wire.Command.newBuilder()
+                .setGroupId("g")
+                .setDescribeConfigs(Wire.Nothing.getDefaultInstance())
+                .build();
+
+        assertThat(CommandCodec.decode(released)).isEqualTo(new GroupCommand.TryAdoption("g"));
+        assertThat(CommandCodec.encode(new GroupCommand.TryAdoption("g"))).isEqualTo(released);
+        assertThat(CommandCodec.encode(new GroupCommand.DescribeConfigs("g")))
+                .isEqualTo(released.toBuilder().setOnlyReads(true).build());
+    }
+
     @Test
     void decode_ofAnUnknownCommand_isRefused() {
         assertThatThrownBy(() -> CommandCodec.decode(Wire.Command.getDefaultInstance()))

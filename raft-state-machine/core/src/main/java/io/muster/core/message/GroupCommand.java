@@ -112,4 +112,10 @@ public sealed interface GroupCommand extends Command {
 
     /** Answered with the group's own configs, {@link Response.Configs}. */
     record DescribeConfigs(String groupId) implements GroupCommand {}
+
+    /**
+     * A gateway passes the heartbeats of a classic group to the brokers, so the leader should adopt the group if its configs ask for that
+     * (ADR 34). Answered like {@link DescribeConfigs}, for which a gateway of 0.7.0 sends the same bytes.
+     */
+    record TryAdoption(String groupId) implements GroupCommand {}
 }

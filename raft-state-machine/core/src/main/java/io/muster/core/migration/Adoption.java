@@ -87,7 +87,7 @@ public final class Adoption {
         if (isRequested(draft.group()) && arrivals.stream().anyMatch(arrival -> configures(draft, arrival))) {
             return Optional.of(ON_REQUEST);
         }
-        return arrivals.stream().anyMatch(arrival -> arrival.command() instanceof GroupCommand.DescribeConfigs)
+        return arrivals.stream().anyMatch(arrival -> arrival.command() instanceof GroupCommand.TryAdoption)
                 ? Optional.of(ON_TRAFFIC)
                 : Optional.empty();
     }

@@ -163,8 +163,7 @@ record ClassicTraffic(Coordinator coordinator) {
         if (error == Errors.NONE
                 && coordinator.hasLeader(asked.groupId())
                 && coordinator.observedGroups().takeReminder(asked.groupId(), asked.generationId())) {
-            // The leader adopts the group if its configs ask for that. Nothing waits for the answer.
-            var _ = coordinator.submit(new GroupCommand.DescribeConfigs(asked.groupId()));
+            var _ = coordinator.submit(new GroupCommand.TryAdoption(asked.groupId()));
         }
         return error == Errors.UNKNOWN_MEMBER_ID && coordinator.owns(asked.groupId())
                 ? Optional.of(answer.setErrorCode(Errors.REBALANCE_IN_PROGRESS.code()))

@@ -312,7 +312,7 @@ class ClassicTrafficTest {
 
         @Override
         public CompletableFuture<Response> submit(Command command) {
-            if (command instanceof GroupCommand.DescribeConfigs) {
+            if (command instanceof GroupCommand.TryAdoption) {
                 reminders++;
                 return new CompletableFuture<>();
             }
