@@ -6,7 +6,7 @@ import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.CommonRecord;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberHeartbeat;
-import io.muster.core.migration.Adoption;
+import io.muster.core.migration.AdoptionPhase;
 import io.muster.core.state.GroupDraft;
 import java.util.List;
 
@@ -39,7 +39,7 @@ final class GroupTenant {
                 }
                 if (arrival.command() instanceof InternalCommand.BrokersAnswered report
                         && report.outcome() instanceof BrokerOutcome.Convertible found
-                        && Adoption.isEnabled(draft)) {
+                        && AdoptionPhase.of(draft).isEnabled()) {
                     return found.group().members().stream()
                             .map(member -> member.subscription().principal())
                             .filter(name -> !name.isEmpty())

@@ -28,11 +28,11 @@ import io.muster.admin.report.PoolReport;
 import io.muster.admin.report.SeekReports;
 import io.muster.admin.report.TopicDrift;
 import io.muster.core.LeaderSnapshot;
-import io.muster.core.migration.Adoption;
 import io.muster.core.value.Durations;
 import io.muster.core.value.GroupState;
 import io.muster.core.value.GroupType;
 import io.muster.core.value.TimerKey;
+import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.member.MemberOrigin;
 import io.muster.rpc.proto.AdminWire.Finding;
@@ -85,9 +85,7 @@ public final class Explanations {
         GroupFacts facts = found.get();
         List<String> summary = Stream.of(
                         activity(facts),
-                        Adoption.holds(facts.group(), facts.snapshot().context())
-                                ? "Muster has adopted it, so its members may use the classic protocol."
-                                : "",
+                        facts.isAdopted() ? "Muster has adopted it, so its members may use the classic protocol." : "",
                         lastRebalance(rebalances, facts.nowMillis()),
                         frozen(facts))
                 .filter(line -> !line.isEmpty())
@@ -174,9 +172,7 @@ public final class Explanations {
 
     private static Optional<Finding.Builder> classicMembers(GroupFacts facts) {
         List<MemberOrigin> classic = facts.origins(member -> member.member().isClassic());
-        if (classic.isEmpty()
-                || Adoption.holds(facts.group(), facts.snapshot().context())
-                || facts.typed().migration().isUnderWay()) {
+        if (classic.isEmpty() || facts.isAdopted() || facts.typed().migration().isUnderWay()) {
             return Optional.empty();
         }
         String text = "The classic protocol is still used by " + classic.size() + " of "
@@ -184,7 +180,7 @@ public final class Explanations {
         return Optional.of(facts.typed()
                 .unknownAssignor()
                 .map(name -> FindingKind.CLASSIC_MEMBERS.warning(
-                        text + " " + Adoption.aboutAssignor(name) + ", and uses its own instead."))
+                        text + " " + ClassicProfile.aboutUnknown(name) + ", and uses its own instead."))
                 .orElseGet(() -> FindingKind.CLASSIC_MEMBERS.info(text))
                 .setAdvice(
                         "Restart them one by one with group.protocol=consumer. If they rely on range, add group.remote.assignor=range.")

@@ -6,6 +6,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.limit.ShellCommand;
 import io.muster.core.message.GroupDescription;
 import io.muster.core.message.GroupInspection;
+import io.muster.core.migration.AdoptionPhase;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupMember;
@@ -73,6 +74,10 @@ public record GroupFacts(LeaderSnapshot leader, GroupInspection inspection, Grou
 
     public TypedGroup typed() {
         return group().typed();
+    }
+
+    public boolean isAdopted() {
+        return AdoptionPhase.of(group(), snapshot().context()).isHeld();
     }
 
     public FreezeState freeze() {

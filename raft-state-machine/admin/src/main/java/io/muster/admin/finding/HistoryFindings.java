@@ -4,7 +4,6 @@ import io.muster.admin.facts.FindingKind;
 import io.muster.admin.facts.GroupFacts;
 import io.muster.admin.facts.KnownMembers;
 import io.muster.admin.facts.Phrases;
-import io.muster.core.migration.Adoption;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.HistoryMessages;
 import io.muster.core.value.history.HistoryDetail;
@@ -41,7 +40,7 @@ public record HistoryFindings(GroupFacts facts, KnownMembers members, List<Histo
                 facts.inspection().history().stream()
                         .filter(entry -> entry.atMillis() >= facts.nowMillis() - Episode.DAY_MILLIS)
                         .toList());
-        boolean mayBeClassic = Adoption.holds(facts.group(), facts.snapshot().context())
+        boolean mayBeClassic = facts.isAdopted()
                 || facts.members().stream().anyMatch(member -> member.member().isClassic());
         List<Finding.Builder> removed = history.notAcknowledging().toList();
         List<Finding.Builder> found = Stream.of(

@@ -5,7 +5,7 @@ import io.muster.core.limit.ShellCommand;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.BrokerOutcome;
 import io.muster.core.message.ObservedGroup;
-import io.muster.core.migration.Adoption;
+import io.muster.core.migration.AdoptionPhase;
 import io.muster.core.migration.ClassicConversion;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.value.classic.ClassicProfile;
@@ -45,7 +45,8 @@ final class MigrationChecks {
         return check.toBuilder()
                 .setAdoption(adoption.getVerdict())
                 .setAdoptionText(adoption.getText())
-                .setAdoptionEnabled(Adoption.isEnabled(absent.group(), absent.context()))
+                .setAdoptionEnabled(
+                        AdoptionPhase.of(absent.group(), absent.context()).isEnabled())
                 .setClients(clients)
                 .setGain(gain(clients))
                 .build();
@@ -109,7 +110,11 @@ final class MigrationChecks {
                     Verdict.VERDICT_BLOCKED,
                     "It cannot migrate while it runs, because its migration policy is " + policy.configValue() + ".");
         }
-        BrokerOutcome outcome = read(absent, described, seen, Adoption.isEnabled(absent.group(), absent.context()));
+        BrokerOutcome outcome = read(
+                absent,
+                described,
+                seen,
+                AdoptionPhase.of(absent.group(), absent.context()).isEnabled());
         if (outcome instanceof BrokerOutcome.OwnedElsewhere refusal) {
             return check(Verdict.VERDICT_BLOCKED, "It cannot migrate while it runs, because " + refusal.detail());
         }
@@ -124,7 +129,7 @@ final class MigrationChecks {
 
     private static MigrationCheck ofAdoption(
             GroupSnapshot absent, Description group, ObservedGroup seen, boolean usesGateway) {
-        boolean isEnabled = Adoption.isEnabled(absent.group(), absent.context());
+        boolean isEnabled = AdoptionPhase.of(absent.group(), absent.context()).isEnabled();
         Clients clients = group.details().getMigration().getClients();
         if (clients != Clients.CLIENTS_CONSUMERS) {
             String why = clients == Clients.CLIENTS_STREAMS
@@ -138,7 +143,7 @@ final class MigrationChecks {
                         List.of(group.details().getAssignor()))
                 .filter(name -> !name.isEmpty());
         if (unknown.isPresent()) {
-            return check(Verdict.VERDICT_BLOCKED, CANNOT_ADOPT + Adoption.aboutAssignor(unknown.get()) + ".");
+            return check(Verdict.VERDICT_BLOCKED, CANNOT_ADOPT + ClassicProfile.aboutUnknown(unknown.get()) + ".");
         }
         ShellCommand command = ShellCommand.of(
                         "muster groups config", absent.group().id())

@@ -192,7 +192,7 @@ record ClaimReports(GroupDraft draft, BrokerOperation operation, ClaimPhase befo
         } else if (draft.group().exists()
                 && before == ClaimPhase.UNCLAIMED
                 && !draft.group().constraints().hasPauses()
-                && !(Adoption.isRequested(draft.group()) && Adoption.holds(draft))
+                && !Adoption.isHeldOnRequest(draft)
                 && !awaitsTopics()
                 && ClaimDraft.of(draft).wanted() == Wanted.NOTHING) {
             draft.delete(HistoryDetail.of(HistoryDetail.Kind.OFFSETS_EXPIRED));

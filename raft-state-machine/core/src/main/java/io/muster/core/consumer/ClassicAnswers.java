@@ -9,7 +9,7 @@ import io.muster.core.message.Arrival;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.ConsumerGroupRecord.CurrentSet;
 import io.muster.core.message.Response;
-import io.muster.core.migration.Adoption;
+import io.muster.core.migration.AdoptionPhase;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.AdoptionMemory;
 import io.muster.core.state.GroupDraft;
@@ -70,7 +70,7 @@ record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arr
         MemberTimers.armSession(draft, member.id(), epoch);
         draft.arm(new TimerKey(TimerKey.Kind.SYNC, member.id()), rebalanceTimeoutMillis(member), epoch);
         // A member that says it owns partitions goes on reading them until it has an assignment.
-        boolean awaitsPartitions = Adoption.holds(draft)
+        boolean awaitsPartitions = AdoptionPhase.of(draft).isHeld()
                 && join.subscription().owned().isEmpty()
                 && step.current().isEmpty()
                 && expectsMore(member, step.current());
@@ -136,7 +136,7 @@ record ClassicAnswers(ConsumerReconciler steps, GroupDraft draft, int index, Arr
             // A join also tells what the broker could not describe. No partition waits for these joins, so they have no
             // deadline.
             boolean rejoins = member.classic().isGuessed()
-                    || ClassicLeaders.mustRejoin(draft, member)
+                    || (AdoptionPhase.of(draft).isHeld() && ClassicLeaders.mustRejoin(draft, member))
                     || mayHaveMissedTopic(member);
             return Optional.of(rejoins ? mustRejoin(member) : new Response.Done());
         }

@@ -1,7 +1,6 @@
 package io.muster.core.consumer;
 
 import io.muster.core.message.ClassicCommand;
-import io.muster.core.migration.Adoption;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.classic.ClassicProfile.Role;
 
@@ -15,9 +14,6 @@ final class ClassicLeaders {
 
     /** A static member inherits the lead. Nobody else takes it while another member may have been told by the brokers that it leads. */
     static Role roleAfter(GroupDraft draft, ClassicCommand.Join join) {
-        if (!Adoption.holds(draft)) {
-            return Role.UNKNOWN;
-        }
         ConsumerMembers members = ConsumerGroup.of(draft).members();
         ClassicCounts others = members.findOrStatic(
                         join.memberId(), join.sender().instanceId())
@@ -34,9 +30,6 @@ final class ClassicLeaders {
      * request, and goes on without an assignment. Clients that are still joining ignore the request to rejoin.
      */
     static boolean mustRejoin(GroupDraft draft, ConsumerMember member) {
-        if (!Adoption.holds(draft)) {
-            return false;
-        }
         ConsumerGroup group = ConsumerGroup.of(draft);
         return member.classic().role() == Role.UNKNOWN
                 || draft.memory().adoption().unsyncedLeader().equals(member.id())

@@ -10,6 +10,7 @@ import io.muster.core.message.ConsumerHeartbeat;
 import io.muster.core.message.MemberHeartbeat;
 import io.muster.core.message.Response;
 import io.muster.core.migration.Adoption;
+import io.muster.core.migration.AdoptionPhase;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.AdoptionMemory;
 import io.muster.core.state.ClaimRules;
@@ -45,7 +46,7 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
         } else if (command instanceof ClassicCommand.Join
                 && group.isEmpty()
                 && !group.migration().isUnderWay()
-                && !Adoption.holds(draft)) {
+                && !AdoptionPhase.of(draft).isHeld()) {
             joinEmptyGroup(draft, index, arrival);
         } else {
             // Any client may start an empty group. One that the brokers would keep out of a running group must not
@@ -103,10 +104,15 @@ record ClassicMembership(ClaimRules claims, ConsumerMembership membership) {
     private void join(GroupDraft draft, int index, Arrival arrival, ClassicCommand.Join join, boolean known) {
         if (known || !Downgrade.isUnderWay(draft)) {
             TypedGroup before = draft.group().typed();
-            ClassicProfile profile = join.subscription().profile().withRole(ClassicLeaders.roleAfter(draft, join));
+            ClassicProfile profile = join.subscription()
+                    .profile()
+                    .withRole(
+                            AdoptionPhase.of(draft).isHeld()
+                                    ? ClassicLeaders.roleAfter(draft, join)
+                                    : ClassicProfile.Role.UNKNOWN);
             membership.acceptClassic(
                     draft, index, arrival, new ConsumerMemberProfiles.Report(asHeartbeat(join, known), profile));
-            if (draft.isOpen(index) && Adoption.holds(draft)) {
+            if (draft.isOpen(index) && AdoptionPhase.of(draft).isHeld()) {
                 onAdoptedJoin(draft, join.subscription(), before, known);
             }
         } else {

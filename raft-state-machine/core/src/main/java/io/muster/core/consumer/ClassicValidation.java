@@ -4,7 +4,7 @@ import io.muster.core.collection.Partitions;
 import io.muster.core.group.GroupValidation;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.Response.Refused;
-import io.muster.core.migration.Adoption;
+import io.muster.core.migration.AdoptionPhase;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
@@ -48,7 +48,7 @@ record ClassicValidation(GroupDraft draft) {
             return inconsistent("Group " + draft.group().id() + " is not a consumer group.");
         }
         return GroupConfigs.migrationPolicy(draft.group(), draft.context().config()) == MigrationPolicy.DISABLED
-                        && !Adoption.isEnabled(draft)
+                        && !AdoptionPhase.of(draft).isEnabled()
                 ? inconsistent("Cannot join the consumer group " + draft.group().id()
                         + " with the classic protocol because the group migration is disabled.")
                 : Optional.empty();
@@ -66,7 +66,7 @@ record ClassicValidation(GroupDraft draft) {
     private Optional<Refused> protocolRefusal(ClassicCommand.Join join) {
         List<String> protocols = join.subscription().profile().protocols();
         ConsumerGroup group = ConsumerGroup.of(draft);
-        boolean mayDiffer = (Adoption.holds(draft) || !group.hasCommonProtocol())
+        boolean mayDiffer = (AdoptionPhase.of(draft).isHeld() || !group.hasCommonProtocol())
                 && !protocols.isEmpty()
                 && ClassicProfile.unknownAmong(protocols).isEmpty();
         boolean supported = join.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)

@@ -17,6 +17,7 @@ import io.muster.core.message.InternalCommand.TargetComputed;
 import io.muster.core.message.OperatorCommand;
 import io.muster.core.message.Response;
 import io.muster.core.migration.Adoption;
+import io.muster.core.migration.AdoptionPhase;
 import io.muster.core.migration.Downgrade;
 import io.muster.core.state.ClaimRules;
 import io.muster.core.state.DecisionContext;
@@ -282,7 +283,7 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
 
     @Override
     public GroupDescription describeToClient(GroupDraft draft) {
-        return Adoption.holds(draft) && !draft.group().typed().hasModernMembers()
+        return AdoptionPhase.of(draft).isClassic()
                 ? ConsumerDescriptions.asClassic(draft)
                 : describe(draft.group(), draft.context());
     }

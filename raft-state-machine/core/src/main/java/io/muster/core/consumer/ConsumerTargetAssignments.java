@@ -13,7 +13,7 @@ import io.muster.core.message.ConsumerGroupRecord.GroupSet;
 import io.muster.core.message.ConsumerGroupRecord.MemberSet;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.MemberProfile;
-import io.muster.core.migration.Adoption;
+import io.muster.core.migration.AdoptionPhase;
 import io.muster.core.pool.Sides;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
@@ -146,7 +146,7 @@ final class ConsumerTargetAssignments {
                 .map(assignors::chosen)
                 .orElseGet(() -> withoutVotes(
                         ConsumerGroup.of(group),
-                        Adoption.holds(group, context) && !GroupConfigs.balancesLoad(group, context),
+                        AdoptionPhase.of(group, context).isHeld() && !GroupConfigs.balancesLoad(group, context),
                         assignors));
     }
 

@@ -1,6 +1,5 @@
 package io.muster.core.migration;
 
-import io.muster.core.limit.ClientText;
 import io.muster.core.limit.ShellCommand;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.BrokerOperation;
@@ -17,9 +16,7 @@ import io.muster.core.state.GroupConfigUpdates;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.value.GroupError;
-import io.muster.core.value.GroupType;
 import io.muster.core.value.claim.Claim;
-import io.muster.core.value.classic.ClassicProfile;
 import io.muster.core.value.classic.MigrationPolicy;
 import io.muster.core.value.history.HistoryEntry;
 import io.muster.core.value.steering.Pools;
@@ -27,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Decides when a group of classic consumers is Muster's by its config (ADR 34). {@link Upgrade} and {@link Downgrade} move it. */
+/** Begins and ends the adoption of a group of classic consumers (ADR 34). {@link AdoptionPhase} says where a group stands. */
 public final class Adoption {
     /** The first reading after the config or a pool was set, or for a join. Only this one adopts a group without members, so that a deleted group stays deleted. */
     static final BrokerOperation.AskGateways ON_REQUEST = new BrokerOperation.AskGateways("on request", false);
@@ -37,14 +34,10 @@ public final class Adoption {
     private Adoption() {}
 
     /** By the group's own config, or else by the node's default. */
-    public static boolean isEnabled(Group group, DecisionContext context) {
+    static boolean isEnabled(Group group, DecisionContext context) {
         return group.configs().containsKey(GroupConfigs.CONSUMER_ADOPT_CLASSIC)
                 ? isRequested(group)
                 : isDefault(group, context);
-    }
-
-    public static boolean isEnabled(GroupDraft draft) {
-        return isEnabled(draft.group(), draft.context());
     }
 
     /** With another policy, the group could not go back when the setting is turned off. */
@@ -54,27 +47,21 @@ public final class Adoption {
     }
 
     /** By the group's own config. */
-    public static boolean isRequested(Group group) {
+    private static boolean isRequested(Group group) {
         return Boolean.parseBoolean(group.configs().get(GroupConfigs.CONSUMER_ADOPT_CLASSIC));
     }
 
-    /** Whether Muster has the group, and is to keep it without members of the consumer protocol. */
-    public static boolean holds(GroupDraft draft) {
-        return holds(draft.group(), draft.context());
-    }
-
-    public static boolean holds(Group group, DecisionContext context) {
-        return isEnabled(group, context)
-                && group.is(GroupType.CONSUMER)
-                && group.typed().unknownAssignor().isEmpty();
+    /** Whether Muster has the group by the group's own config. Such a group stays without members and offsets. */
+    public static boolean isHeldOnRequest(GroupDraft draft) {
+        return isRequested(draft.group()) && AdoptionPhase.of(draft).isHeld();
     }
 
     /**
      * The operation that begins an adoption, if one is due. The leader keeps nothing of a group at the brokers. So the gateways that pass its
-     * heartbeats read its configs now and then, and each such read causes a try.
+     * heartbeats ask for a try now and then.
      */
     public static Optional<BrokerOperation> firstReading(GroupDraft draft, List<Arrival> arrivals) {
-        if (draft.group().exists() || !isEnabled(draft)) {
+        if (AdoptionPhase.of(draft) != AdoptionPhase.WANTED) {
             return Optional.empty();
         }
         if (arrivals.stream().anyMatch(arrival -> awaitsReading(draft, arrival))) {
@@ -101,12 +88,11 @@ public final class Adoption {
 
     /** Whether a new member's join waits for one try to adopt its group, so that the group does not begin at the brokers. */
     public static boolean awaitsReading(GroupDraft draft, Arrival arrival) {
-        if (draft.group().exists()
-                || !(arrival.command() instanceof ClassicCommand.Join join)
+        if (!(arrival.command() instanceof ClassicCommand.Join join)
                 || !join.isNew()
                 || !arrival.mayWait()
                 || !isDefault(draft.group(), draft.context())
-                || !isEnabled(draft)
+                || AdoptionPhase.of(draft) != AdoptionPhase.WANTED
                 || obstacle(join).isPresent()) {
             return false;
         }
@@ -125,12 +111,10 @@ public final class Adoption {
 
     /** Gives the group back if Muster cannot stand in for this member's assignor. That would end the group's pauses and bypass its pools, so those keep the member out. */
     public static Optional<Refused> onJoin(GroupDraft draft, ClassicCommand.Join join) {
-        Group group = draft.group();
-        if (!holds(draft)
-                || group.typed().hasModernMembers()
-                || group.typed().migration().isUnderWay()) {
+        if (AdoptionPhase.of(draft) != AdoptionPhase.ADOPTED) {
             return Optional.empty();
         }
+        Group group = draft.group();
         Optional<String> obstacle = obstacle(join);
         if (group.constraints().hasPauses() || !group.pools().isEmpty()) {
             String steered = group.pools().isEmpty() ? "The group is paused, and " : "The group has pools, and ";
@@ -142,28 +126,14 @@ public final class Adoption {
 
     private static Optional<String> obstacle(ClassicCommand.Join join) {
         return join.protocolType().equals(ClassicCommand.CONSUMER_PROTOCOL)
-                ? obstacle(join.subscription().profile())
+                ? join.subscription().profile().adoptionObstacle()
                 : Optional.of("a member is not a consumer");
-    }
-
-    /** Why such a member needs the brokers, as the end of a sentence. Each of its assignors counts, because the brokers may choose any. */
-    public static Optional<String> obstacle(ClassicProfile member) {
-        return ClassicProfile.unknownAmong(member.protocols())
-                .map(Adoption::aboutAssignor)
-                .or(() -> member.version() < 0
-                        ? Optional.of("Muster cannot read a member's subscription")
-                        : Optional.empty());
-    }
-
-    public static String aboutAssignor(String unknown) {
-        return "Muster does not know what the assignor '" + ClientText.truncate(unknown, 100) + "' promises";
     }
 
     /** Why these valid changes cannot end the adoption now; empty if they can, or do not. */
     public static Optional<String> validate(GroupDraft draft, Map<String, Optional<String>> changes) {
         Group group = draft.group();
-        if (!holds(draft)
-                || group.typed().hasModernMembers()
+        if (!AdoptionPhase.of(draft).isClassic()
                 || isEnabled(group.withConfigs(GroupConfigUpdates.changed(group, changes)), draft.context())) {
             return Optional.empty();
         }
@@ -194,10 +164,12 @@ public final class Adoption {
 
     /** A released group would otherwise be adopted again. */
     public static void onRelease(GroupDraft draft) {
-        if (isEnabled(draft)
-                && !draft.group().is(GroupType.STREAMS)
-                && !draft.group().typed().hasModernMembers()
-                && !Upgrade.isUnderWay(draft)) {
+        boolean goesBack = switch (AdoptionPhase.of(draft)) {
+            case WANTED, ADOPTED, HANDING_BACK -> true;
+            case OFF, TAKING_OVER, MIXED -> false;
+            case UNKNOWN_ASSIGNOR -> draft.group().typed().hasOnlyClassicMembers() && !Upgrade.isUnderWay(draft);
+        };
+        if (goesBack) {
             Optional<String> value =
                     draft.context().config().onlyConsumer().adoptsClassic() ? Optional.of("false") : Optional.empty();
             draft.emit(new CommonRecord.ConfigsSet(
@@ -211,7 +183,7 @@ public final class Adoption {
      */
     public static void delete(GroupDraft draft, String detail) {
         Pools pools = draft.group().pools();
-        boolean staysAdopted = !pools.isEmpty() && isRequested(draft.group()) && holds(draft);
+        boolean staysAdopted = !pools.isEmpty() && isHeldOnRequest(draft);
         draft.delete(detail);
         if (staysAdopted) {
             draft.emit(new ConsumerGroupRecord.GroupSet(1, 1, 0));
@@ -227,8 +199,7 @@ public final class Adoption {
 
     /** The config may have been set for a stopped Streams application, which looks like any other group. */
     public static void makeWayForStreams(GroupDraft draft) {
-        if (isRequested(draft.group())
-                && holds(draft)
+        if (isHeldOnRequest(draft)
                 && draft.group().isDormant()
                 && !draft.group().constraints().hasPauses()) {
             draft.delete("a Streams application uses its id");

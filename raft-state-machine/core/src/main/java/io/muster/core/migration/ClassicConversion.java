@@ -146,7 +146,7 @@ public final class ClassicConversion {
         for (Listed member : listed) {
             Partitions<String> assigned = member.assigned();
             ClassicSubscription subscription = withSeenProfile(member.subscription(), seen(member), generation);
-            Optional<String> obstacle = Adoption.obstacle(subscription.profile());
+            Optional<String> obstacle = subscription.profile().adoptionObstacle();
             if (asked.adopts() && obstacle.isPresent()) {
                 return refusal(obstacle.get() + ".");
             }

@@ -22,23 +22,31 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** Stores the members of a classic group as those of a consumer group, at its generation and with their assignments as their targets. */
 public final class ConvertedMembers {
     private ConvertedMembers() {}
 
-    /** All topics of the group must be known. Costs O(members + partitions) records and look-ups. */
-    static void store(GroupDraft draft, ClassicGroup group) {
-        store(draft, group, UnaryOperator.identity());
+    /**
+     * All topics of the group must be known. Costs O(members + partitions) records and look-ups.
+     *
+     * @param keepsRoles whether to store which member leads
+     */
+    static void store(GroupDraft draft, ClassicGroup group, boolean keepsRoles) {
+        store(draft, group, member -> profile(member, keepsRoles));
     }
 
     /** As if every member had also changed to the consumer protocol, and asked for this assignor. */
     public static void storeAsMigrated(GroupDraft draft, ClassicGroup group, String assignor) {
-        store(draft, group, classic -> new MemberSet(classic.details(), classic.subscribedTopicNames(), "", assignor));
+        store(draft, group, member -> {
+            MemberSet classic = profile(member, false);
+            return new MemberSet(classic.details(), classic.subscribedTopicNames(), "", assignor);
+        });
     }
 
-    private static void store(GroupDraft draft, ClassicGroup group, UnaryOperator<MemberSet> change) {
+    private static void store(
+            GroupDraft draft, ClassicGroup group, Function<ClassicGroup.Member, MemberSet> profileOf) {
         KnownTopics topics = KnownTopics.of(draft);
         TreeSet<String> subscribed = new TreeSet<>();
         group.members()
@@ -46,7 +54,6 @@ public final class ConvertedMembers {
         EpochRecords.updateBasis(draft, subscribed);
         draft.emit(new GroupSet(group.generation(), group.generation(), 0));
 
-        boolean keepsRoles = Adoption.isEnabled(draft);
         Set<TopicPartition> taken = new HashSet<>();
         Map<String, Partitions<UUID>> assigned = new HashMap<>();
         group.members().forEach(member -> assigned.put(member.memberId(), topics.byId(take(member.assigned(), taken))));
@@ -54,7 +61,7 @@ public final class ConvertedMembers {
             Partitions<UUID> own = Objects.requireNonNull(assigned.get(member.memberId()));
             // A cooperative member still has what it owned at its last join and nobody was assigned.
             Partitions<UUID> revoking = topics.byId(take(member.subscription().owned(), taken));
-            draft.emit(change.apply(profile(member, keepsRoles)));
+            draft.emit(profileOf.apply(member));
             draft.emit(new TargetSet(member.memberId(), own));
             draft.emit(current(member.memberId(), group.generation(), own, revoking));
             MemberTimers.armSession(draft, member.memberId(), group.generation());

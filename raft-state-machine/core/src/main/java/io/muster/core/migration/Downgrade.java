@@ -28,7 +28,7 @@ public final class Downgrade {
         TypedGroup group = draft.group().typed();
         if (!group.hasOnlyClassicMembers()
                 || group.migration().isUnderWay()
-                || Adoption.holds(draft)
+                || AdoptionPhase.of(draft).isHeld()
                 || !group.hasCommonProtocol()
                 || isSteered(draft.group())) {
             return;
@@ -36,8 +36,10 @@ public final class Downgrade {
         boolean isAllowed = GroupConfigs.migrationPolicy(
                         draft.group(), draft.context().config())
                 .allowsDowngrade();
-        if (Adoption.isEnabled(draft.before(), draft.context())) {
-            begin(draft, group.unknownAssignor().map(Adoption::aboutAssignor).orElse("its adoption has ended"));
+        if (AdoptionPhase.of(draft.before(), draft.context()).isEnabled()) {
+            begin(
+                    draft,
+                    group.unknownAssignor().map(ClassicProfile::aboutUnknown).orElse("its adoption has ended"));
         } else if (isAllowed && draft.before().typed().hasModernMembers()) {
             begin(draft, "the last member of the consumer protocol is gone");
         } else if (isAllowed && draft.clock().hasPassedSince(group.migration().sinceMillis(), FIRST_MEMBER_MILLIS)) {

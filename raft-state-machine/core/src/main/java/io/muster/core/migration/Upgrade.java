@@ -74,7 +74,7 @@ public final class Upgrade {
             GroupDraft draft, BrokerOperation.AskGateways asked, ObservedGroup seen) {
         int maxSize = draft.context().config().consumer().maxSize();
         return isDue(draft, asked)
-                ? Optional.of(new BrokerOperation.ReadMembers(asked, seen, maxSize, Adoption.isEnabled(draft)))
+                ? Optional.of(new BrokerOperation.ReadMembers(asked, seen, maxSize, adopts(draft)))
                 : Optional.empty();
     }
 
@@ -112,7 +112,7 @@ public final class Upgrade {
                 .flatMap(member -> member.assigned().byKey().keySet().stream())
                 .filter(topic -> draft.context().topics().find(topic).isEmpty())
                 .findFirst();
-        if (hidden.isPresent() && Adoption.isEnabled(draft)) {
+        if (hidden.isPresent() && adopts(draft)) {
             giveUp(
                     draft,
                     "the members read " + hidden.get()
@@ -121,7 +121,8 @@ public final class Upgrade {
         }
         // The only member that the gateways have seen in the newest generation may have left since the first reading.
         int generation = Math.max(group.generation(), migration(draft).generation());
-        ConvertedMembers.store(draft, new ClassicGroup(generation, group.rebalancing(), group.members()));
+        ConvertedMembers.store(
+                draft, new ClassicGroup(generation, group.rebalancing(), group.members()), adopts(draft));
         int lastGeneration = generation + (group.rebalancing() ? 1 : 0);
         draft.emit(new MigrationSet(
                 new Migration(Stage.TAKING_OVER, migration(draft).sinceMillis(), lastGeneration, List.of())));
@@ -161,7 +162,7 @@ public final class Upgrade {
         long nowMillis = draft.clock().wallMillis();
         String took = Durations.text(nowMillis - migration(draft).sinceMillis());
         TypedGroup group = draft.group().typed();
-        if (Adoption.isEnabled(draft) && !group.isEmpty()) {
+        if (adopts(draft) && !group.isEmpty()) {
             // No join follows, and the group's leader may have left partitions without an owner.
             draft.emit(new GroupSet(group.groupEpoch() + 1, group.assignmentEpoch(), group.assignedAtMillis()));
         }
@@ -185,7 +186,7 @@ public final class Upgrade {
     private static boolean isDue(GroupDraft draft, BrokerOperation.AskGateways asked) {
         return asked.intercepts()
                 ? migration(draft).isAt(Stage.INTERCEPTING)
-                : !draft.group().exists() && (Adoption.isEnabled(draft) || !Adoption.isFirstReading(asked));
+                : !draft.group().exists() && (adopts(draft) || !Adoption.isFirstReading(asked));
     }
 
     /** A static member is named by its instance id alone, because an unanswered join may have given it another member id. */
@@ -196,6 +197,10 @@ public final class Upgrade {
                         .map(instanceId -> new MemberKey("", instanceId))
                         .orElseGet(() -> new MemberKey(member.id(), "")))
                 .toList();
+    }
+
+    private static boolean adopts(GroupDraft draft) {
+        return AdoptionPhase.of(draft).isEnabled();
     }
 
     private static Migration migration(GroupDraft draft) {

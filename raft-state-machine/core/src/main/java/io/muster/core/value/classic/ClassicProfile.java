@@ -1,5 +1,6 @@
 package io.muster.core.value.classic;
 
+import io.muster.core.limit.ClientText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -51,5 +52,16 @@ public record ClassicProfile(int sessionTimeoutMillis, List<String> protocols, i
     /** The first of these assignors for which Muster has none with the same meaning. */
     public static Optional<String> unknownAmong(Collection<String> assignors) {
         return assignors.stream().filter(name -> !KNOWN.contains(name)).findFirst();
+    }
+
+    /** Why this member needs the brokers, as the end of a sentence. Each of its assignors counts, because the brokers may choose any. */
+    public Optional<String> adoptionObstacle() {
+        return unknownAmong(protocols)
+                .map(ClassicProfile::aboutUnknown)
+                .or(() -> version < 0 ? Optional.of("Muster cannot read a member's subscription") : Optional.empty());
+    }
+
+    public static String aboutUnknown(String assignor) {
+        return "Muster does not know what the assignor '" + ClientText.truncate(assignor, 100) + "' promises";
     }
 }

@@ -4,7 +4,6 @@ import io.muster.core.limit.ClientText;
 import io.muster.core.message.ClassicCommand;
 import io.muster.core.message.GroupCommand;
 import io.muster.core.message.Response;
-import io.muster.core.migration.Adoption;
 import io.muster.gateway.kafka.Api;
 import io.muster.gateway.kafka.ClientSession;
 import io.muster.gateway.kafka.Route;
@@ -70,7 +69,9 @@ record JoinGroupApi(ClassicTraffic traffic, HiddenMembers ours, AbandonedMembers
             JoinGroupRequestData asked =
                     request.bodyIfAffordable(JoinGroupRequestData.class).orElse(head);
             if (!mayAdopt(asked)
-                    || Adoption.obstacle(EmbeddedProtocol.subscription(asked).profile())
+                    || EmbeddedProtocol.subscription(asked)
+                            .profile()
+                            .adoptionObstacle()
                             .isPresent()) {
                 return traffic.join(asked, request.version(), session.principal(), claims)
                         .route();
