@@ -509,13 +509,11 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
 
     private static Wire.Reply.Builder encode(CoordinatorAnswer answer) {
         Wire.Reply.Builder reply = Wire.Reply.newBuilder();
-        if (answer instanceof CoordinatorAnswer.Decided decided) {
-            return reply.setResponse(ResponseCodec.encode(decided.response()));
-        }
-        if (answer instanceof CoordinatorAnswer.NotLeader other) {
-            return reply.setNotLeader(NodeFrames.encode(other.leadership()));
-        }
-        return reply.setListings(NodeFrames.encode(((CoordinatorAnswer.Listed) answer).groups()));
+        return switch (answer) {
+            case CoordinatorAnswer.Decided(var response) -> reply.setResponse(ResponseCodec.encode(response));
+            case CoordinatorAnswer.NotLeader(var leadership) -> reply.setNotLeader(NodeFrames.encode(leadership));
+            case CoordinatorAnswer.Listed(var groups) -> reply.setListings(NodeFrames.encode(groups));
+        };
     }
 
     private void readNext() {
