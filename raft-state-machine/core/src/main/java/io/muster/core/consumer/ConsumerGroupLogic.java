@@ -87,9 +87,9 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     }
 
     /**
-     * A repair goes first, because the end of its pause makes a scan for usable offsets due, which then begins in the same decision. The
-     * other two read offsets only while no commit of the partitions is in flight, and each one's commit counts as such. The check of
-     * leftover offsets takes its turn first, because it gives up after its timeout, and the scan should see the corrected offsets.
+     * {@link UsableOffsets} goes last, for two reasons. A repair that ends its pause makes a scan due, which then begins in the same
+     * decision. And it may lock partitions with an admission, for which {@link LeftoverOffsets} would have to wait, although that check
+     * gives up after a timeout. The first two steps do not depend on each other.
      */
     @Override
     public void advance(GroupDraft draft, List<Arrival> arrivals) {

@@ -19,7 +19,7 @@ import io.muster.core.value.GroupType;
  * </pre>
  *
  * The config leads from OFF to whichever phase fits the group, and its removal from any phase to OFF. A group that is left with only
- * classic members in OFF or UNKNOWN_ASSIGNOR is downgraded, as if it had never been adopted.
+ * classic members in OFF or UNKNOWN_ASSIGNOR is up to {@link Downgrade#beginIfDue}.
  */
 public enum AdoptionPhase {
     /** No config asks for it, or the group is a Streams group. */
