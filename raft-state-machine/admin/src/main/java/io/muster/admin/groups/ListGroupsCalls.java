@@ -2,7 +2,6 @@ package io.muster.admin.groups;
 
 import static io.muster.admin.call.CallThreads.await;
 
-import io.grpc.Status;
 import io.muster.admin.call.AdminErrors;
 import io.muster.admin.call.CallDeadlines;
 import io.muster.admin.call.CallThreads;
@@ -77,22 +76,16 @@ public record ListGroupsCalls(
 
     /** Up to one group more than a page holds, which shows whether another page follows. */
     private ListGroupsResponse ofShard(int shard, ListGroupsRequest request, GroupSelection selection) {
-        ListGroupsResponse part = leaders.ask(AdminServiceGrpc.getListGroupsMethod(), shard, request, _ -> {
+        return leaders.ask(AdminServiceGrpc.getListGroupsMethod(), shard, request, _ -> {
             CompletableFuture<List<GroupSummary>> listed = node.leader(shard).listGroups(selection);
             List<GroupListing> foreign = foreign(shard, request);
             List<GroupSummary> owned = await(listed);
             return limit.run(() -> join(shard, owned, foreign, request));
         });
-        if (!part.getTopic().equals(request.getTopic())) {
-            throw Status.UNIMPLEMENTED
-                    .withDescription("the leader is too old to filter by topic")
-                    .asRuntimeException();
-        }
-        return part;
     }
 
     /**
-     * As {@link #ofShard}, for a limited caller. The leader answers this node, and may be too old to know limits. So this node fetches all
+     * As {@link #ofShard}, for a limited caller. The leader answers this node, and does not know the limits. So this node fetches all
      * of the caller's groups, takes nothing else from the answers, and makes the page and the counts itself.
      */
     private ListGroupsResponse ofShardWithin(GroupScope scope, int shard, ListGroupsRequest request) {

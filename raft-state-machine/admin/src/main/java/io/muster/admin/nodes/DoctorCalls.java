@@ -103,7 +103,7 @@ public record DoctorCalls(
                 status.toBuilder().clearNodes().addAllNodes(nodes).build(), samples));
     }
 
-    /** Adds the node's sample. A node that lacks the call is an older one; any other failure makes it unreachable. */
+    /** Adds the node's sample. A node that fails to send it counts as unreachable. */
     private NodeState sample(
             NodeState node, NodeFactsRequest request, long timeoutMillis, Map<String, Sample> samples) {
         long sentAtMillis = System.currentTimeMillis();
@@ -120,9 +120,6 @@ public record DoctorCalls(
     }
 
     private static NodeState withoutFacts(NodeState node, Status status) {
-        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-            return node;
-        }
         boolean timedOut = NodeStatusCalls.isTimeout(status);
         return node.toBuilder()
                 .setReachable(false)

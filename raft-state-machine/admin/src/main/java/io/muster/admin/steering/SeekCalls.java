@@ -57,7 +57,6 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
         return begin(request, SeekArguments.position(request), SeekGuard.NONE);
     }
 
-    /** A call of its own, because an older leader would ignore a new field. */
     private SeekReport guardedSeek(GuardedSeekRequest request) {
         SeekGroupRequest seek = request.getSeek().toBuilder()
                 .setGroupId(request.getGroupId())

@@ -209,12 +209,8 @@ public record StartOffsets(LocalGroups groups, FirstCommits commits, WorkLimit l
         if (partition.earliest() == partition.end() || choice == StartOffset.START_OFFSET_EARLIEST) {
             return partition.earliest();
         }
-        return choice == StartOffset.START_OFFSET_LATEST && !isPaused ? latest(partition) : NONE;
-    }
-
-    /** The records of open transactions are still to come. */
-    private static long latest(PartitionOffsets partition) {
-        return partition.lastStable() == NONE ? partition.end() : partition.lastStable();
+        // The records of open transactions are still to come.
+        return choice == StartOffset.START_OFFSET_LATEST && !isPaused ? partition.lastStable() : NONE;
     }
 
     private static UncommittedPartitions.Builder report(
@@ -259,7 +255,7 @@ public record StartOffsets(LocalGroups groups, FirstCommits commits, WorkLimit l
         return UncommittedPartitions.Partition.newBuilder()
                 .setTopic(offsets.topic())
                 .setPartition(offsets.partition())
-                .setOffset(offsets.committed() == NONE ? latest(offsets) : NONE);
+                .setOffset(offsets.committed() == NONE ? offsets.lastStable() : NONE);
     }
 
     private static TopicPartition keyOf(PartitionOffsets offsets) {
