@@ -127,7 +127,9 @@ public final class JoinClient implements AutoCloseable {
                     file,
                     snapshot.resolve(Path.of(file.getName()).getFileName()));
         }
-        directories.prepareVoters(copy.getConfiguration().toByteArray());
+        if (!copy.getConfiguration().isEmpty()) {
+            directories.prepareVoters(copy.getConfiguration().toByteArray());
+        }
         end(copy.getCopyId());
         return Optional.of(index);
     }
