@@ -15,6 +15,13 @@ final class UnhealthyCluster extends AdminServiceGrpc.AdminServiceImplBase {
                         .setShards(1)
                         .addNodes(
                                 AdminWire.NodeState.newBuilder().setNodeId("b").setTrouble("no answer"))
+                        .setDiagnosis(AdminWire.DiagnoseResponse.newBuilder()
+                                .addResults(AdminWire.CheckResult.newBuilder()
+                                        .setCheck("quorum")
+                                        .setSeverity(AdminWire.CheckResult.Severity.SEVERITY_PROBLEM)
+                                        .setSummary("b is down")
+                                        .setAdvice("Start it.")
+                                        .setTolerated(false)))
                         .build());
     }
 
