@@ -282,6 +282,7 @@ public final class AdminNode extends IdleNode implements AutoCloseable {
                                     groupId, GroupState.EMPTY, epoch, epoch, "uniform", List.of(), new TreeMap<>()),
                             "none",
                             List.of(),
+                            List.of(),
                             List.of());
             return CompletableFuture.completedFuture(new GroupObservation(inspection, ClaimStatus.NONE, Map.of(), 0));
         }

@@ -46,7 +46,8 @@ class GroupTextTest {
             List.of(GroupInspection.Wait.of("t-1: a fence")),
             List.of(
                     new HistoryEntry(1, 0, 2, Reason.JOINED, "m1", ""),
-                    new HistoryEntry(2, 1_000, 3, Reason.SESSION_EXPIRED, "m2", "after 45 s")));
+                    new HistoryEntry(2, 1_000, 3, Reason.SESSION_EXPIRED, "m2", "after 45 s")),
+            List.of());
 
     @Test
     void describe_showsCurrentAndTargetSideBySide() {
@@ -149,6 +150,7 @@ class GroupTextTest {
                         GroupDescription.DescribedTopologies.NONE,
                         List.of(member)),
                 "lost: reset",
+                List.of(),
                 List.of(),
                 List.of());
 

@@ -39,11 +39,6 @@ public record GroupInspection(
         }
     }
 
-    /** Of a group without constraints. */
-    public GroupInspection(GroupDescription description, String claim, List<Wait> waiting, List<HistoryEntry> history) {
-        this(description, claim, waiting, history, List.of());
-    }
-
     public List<String> waitingTexts() {
         return waiting.stream().map(Wait::text).toList();
     }
