@@ -24,6 +24,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.muster.core.collection.SafeCopies;
 import io.muster.core.state.DecisionClock;
 import io.muster.core.state.DecisionContext;
+import io.muster.core.value.steering.Constraints;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Random;
@@ -246,6 +247,15 @@ final class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAnyPackage(packages("core.consumer core.migration"))
                     .and(DescribedPredicate.not(JavaClass.Predicates.simpleName("ConsumerGroupLogic"))));
+
+    /** The others set, end and report drains and quarantines. */
+    @ArchTest
+    static final ArchRule whoMayTakeWork_isLeftToEligibility = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(Eligibility|Steering|Quarantines|ConstraintCalls)")
+            .should()
+            .accessTargetWhere(
+                    targetOwner(equivalentTo(Constraints.class)).and(target(nameMatching("draining|quarantined"))));
 
     @ArchTest
     static final ArchRule core_readsNoClockAndNoRandom = noClasses()

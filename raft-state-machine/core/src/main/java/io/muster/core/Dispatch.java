@@ -1,6 +1,8 @@
 package io.muster.core;
 
 import io.muster.core.group.CommitValidation;
+import io.muster.core.group.Conflicts;
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.group.Disconnects;
 import io.muster.core.group.Freezes;
 import io.muster.core.group.GroupLogic;
@@ -129,8 +131,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
     /** A group that does not exist may wait to become a consumer group. */
     private Optional<GroupLogic<?, ?>> release() {
         GroupLogic<?, ?> logic = types.of(draft.group()).orElse(types.consumer());
-        Optional<Refused> refusal =
-                logic.releaseRefusal(draft.group()).or(() -> SeekValidation.whileRunning(draft.group()));
+        Optional<Refused> refusal = Conflicts.refusal(Operation.RELEASE, draft.group());
         if (refusal.isPresent()) {
             return reply(refusal.get());
         }
@@ -164,7 +165,7 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
     }
 
     private Optional<GroupLogic<?, ?>> delete() {
-        Optional<Refused> refusal = SeekValidation.whileRunning(draft.group());
+        Optional<Refused> refusal = Conflicts.refusal(Operation.DELETE_GROUP, draft.group());
         return refusal.isPresent() ? reply(refusal.get()) : answer(_ -> claims.delete(draft, index, arrival));
     }
 
@@ -261,9 +262,9 @@ record Dispatch(GroupTypes types, ClaimRules claims, GroupDraft draft, int index
         if (!draft.group().exists()) {
             return reply(new Response.CommitRefused(GroupError.GROUP_ID_NOT_FOUND, false));
         }
-        if (draft.group().isSeeking()) {
-            // The claim would have to leave, and the seek needs it.
-            return reply(new Response.CommitRefused(GroupError.COORDINATOR_NOT_AVAILABLE, true));
+        Optional<Refused> conflict = Conflicts.refusal(Operation.DELETE_OFFSETS, draft.group());
+        if (conflict.isPresent()) {
+            return reply(new Response.CommitRefused(conflict.get().error(), true));
         }
         SortedSet<String> allowed = CommitValidation.deletable(draft.group().typed(), delete.topics());
         if (!allowed.isEmpty() && !claims.allowsOffsetDelete(draft, index, arrival, delete)) {

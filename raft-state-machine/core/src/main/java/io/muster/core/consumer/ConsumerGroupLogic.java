@@ -15,7 +15,6 @@ import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.InternalCommand.TargetComputed;
 import io.muster.core.message.OperatorCommand;
-import io.muster.core.message.Response;
 import io.muster.core.migration.Adoption;
 import io.muster.core.migration.AdoptionPhase;
 import io.muster.core.migration.Downgrade;
@@ -121,12 +120,6 @@ public final class ConsumerGroupLogic extends MemberGroupLogic<ConsumerCommand, 
     @Override
     public void onStallEnded(GroupDraft draft, OperatorCommand.EndRepair end) {
         new StallRepairs(draft).onOffsetChanged(end);
-    }
-
-    @Override
-    public Optional<Response.Refused> releaseRefusal(Group group) {
-        return Adoption.mixedAssignors(group)
-                .map(why -> new Response.Refused(GroupError.INCONSISTENT_GROUP_PROTOCOL, why));
     }
 
     @Override

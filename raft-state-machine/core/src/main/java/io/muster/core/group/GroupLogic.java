@@ -9,7 +9,6 @@ import io.muster.core.message.GroupInspection.Wait;
 import io.muster.core.message.GroupRecord;
 import io.muster.core.message.InternalCommand;
 import io.muster.core.message.OperatorCommand;
-import io.muster.core.message.Response;
 import io.muster.core.state.DecisionContext;
 import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
@@ -42,11 +41,6 @@ public interface GroupLogic<C extends Command, R extends GroupRecord> {
 
     /** Removes members of a group of this type, and answers with one result per member. */
     void removeMembers(GroupDraft draft, int index, GroupCommand.RemoveMembers command);
-
-    /** Why the group cannot go back to the brokers now; empty if it can. */
-    default Optional<Response.Refused> releaseRefusal(Group group) {
-        return Optional.empty();
-    }
 
     /** Prepares to give the group back to the brokers. Returns whether that is all; if not, the claim has to leave. */
     default boolean beginRelease(GroupDraft draft) {

@@ -1,6 +1,7 @@
 package io.muster.core.migration;
 
-import io.muster.core.limit.ShellCommand;
+import io.muster.core.group.Conflicts;
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.message.Arrival;
 import io.muster.core.message.BrokerOperation;
 import io.muster.core.message.ClassicCommand;
@@ -15,7 +16,6 @@ import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigUpdates;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
-import io.muster.core.value.GroupError;
 import io.muster.core.value.claim.Claim;
 import io.muster.core.value.classic.MigrationPolicy;
 import io.muster.core.value.history.HistoryEntry;
@@ -116,9 +116,9 @@ public final class Adoption {
         }
         Group group = draft.group();
         Optional<String> obstacle = obstacle(join);
-        if (group.constraints().hasPauses() || !group.pools().isEmpty()) {
-            String steered = group.pools().isEmpty() ? "The group is paused, and " : "The group has pools, and ";
-            return obstacle.map(why -> new Refused(GroupError.INCONSISTENT_GROUP_PROTOCOL, steered + why + "."));
+        Optional<Refused> conflict = Conflicts.refusal(Operation.JOIN_NEEDING_BROKERS, group);
+        if (conflict.isPresent()) {
+            return obstacle.map(why -> conflict.get().withMessage(conflict.get().message() + ", and " + why + "."));
         }
         obstacle.ifPresent(why -> Downgrade.begin(draft, why));
         return Optional.empty();
@@ -137,19 +137,7 @@ public final class Adoption {
                 || isEnabled(group.withConfigs(GroupConfigUpdates.changed(group, changes)), draft.context())) {
             return Optional.empty();
         }
-        return Downgrade.isSteered(group)
-                ? Optional.of(
-                        "The brokers cannot keep the group's pauses, drains, pools or freeze. End those first, or run: "
-                                + ShellCommand.of("muster groups release", group.id()))
-                : mixedAssignors(group);
-    }
-
-    /** Why the brokers would end some of the members; empty if they would not. */
-    public static Optional<String> mixedAssignors(Group group) {
-        return group.typed().hasCommonProtocol() || group.typed().hasModernMembers()
-                ? Optional.empty()
-                : Optional.of(
-                        "The members have no assignor in common, so the brokers would refuse some of them. Finish their roll first.");
+        return Conflicts.refusal(Operation.DOWNGRADE, group).map(Refused::message);
     }
 
     /** Releases a group that does not exist. Returns whether its own config had asked for its adoption. */

@@ -1,7 +1,8 @@
 package io.muster.core.migration;
 
+import io.muster.core.group.Conflicts;
+import io.muster.core.group.Conflicts.Operation;
 import io.muster.core.message.ConsumerGroupRecord.MigrationSet;
-import io.muster.core.state.Group;
 import io.muster.core.state.GroupConfigs;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
@@ -23,14 +24,13 @@ public final class Downgrade {
 
     private Downgrade() {}
 
-    /** Begins the downgrade if only classic members are left, the group is neither frozen nor constrained, and its configs allow it. */
+    /** Begins the downgrade if only classic members are left, and the group's state and configs allow it. */
     public static void beginIfDue(GroupDraft draft) {
         TypedGroup group = draft.group().typed();
         if (!group.hasOnlyClassicMembers()
                 || group.migration().isUnderWay()
                 || AdoptionPhase.of(draft).isHeld()
-                || !group.hasCommonProtocol()
-                || isSteered(draft.group())) {
+                || !Conflicts.allow(Operation.DOWNGRADE, draft.group())) {
             return;
         }
         boolean isAllowed = GroupConfigs.migrationPolicy(
@@ -45,11 +45,6 @@ public final class Downgrade {
         } else if (isAllowed && draft.clock().hasPassedSince(group.migration().sinceMillis(), FIRST_MEMBER_MILLIS)) {
             begin(draft, "no member uses the consumer protocol");
         }
-    }
-
-    /** Whether an operator has asked for something that the brokers cannot do. */
-    static boolean isSteered(Group group) {
-        return group.freeze().isFrozen() || group.constraints().hasPauses() || group.hasDrainsOrPools();
     }
 
     /** Begins the downgrade for an operator, whatever the policy; returns whether one is under way now. */

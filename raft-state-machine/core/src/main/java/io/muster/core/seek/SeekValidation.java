@@ -8,7 +8,6 @@ import io.muster.core.limit.ClientLimit;
 import io.muster.core.message.CommitCommand;
 import io.muster.core.message.CommitCommand.TopicPartition;
 import io.muster.core.message.Response.Refused;
-import io.muster.core.state.Group;
 import io.muster.core.state.GroupDraft;
 import io.muster.core.state.GroupMember;
 import io.muster.core.value.GroupError;
@@ -59,15 +58,6 @@ public final class SeekValidation {
             return Optional.of("The name of who asks may have at most " + SeekRequest.MAX_NAME_LENGTH + " characters.");
         }
         return ClientLimit.SEEK_PARTITIONS.refusal(request.partitions().size()).or(request.position()::validate);
-    }
-
-    /** The refusal of another seek, or of the group's deletion or release; empty unless a seek is under way. */
-    public static Optional<Refused> whileRunning(Group group) {
-        return group.isSeeking()
-                ? Refused.because(
-                        GroupError.NON_EMPTY_GROUP,
-                        "A seek is under way in group " + group.id() + ". Wait for its end, or cancel it.")
-                : Optional.empty();
     }
 
     /**
