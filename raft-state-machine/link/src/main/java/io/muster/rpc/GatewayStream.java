@@ -424,8 +424,7 @@ public final class GatewayStream implements StreamObserver<Wire.GatewayFrame>, C
             refuseUnknown(correlationId, String.valueOf(e.getMessage()));
             return;
         }
-        long timeoutMillis = request.hasTimeoutMillis() ? request.getTimeoutMillis() : Command.DEFAULT_TIMEOUT_MILLIS;
-        opened.submit(command, timeoutMillis, answer -> reply(correlationId, answer));
+        opened.submit(command, request.getTimeoutMillis(), answer -> reply(correlationId, answer));
     }
 
     /** The error is retriable, because this node will be upgraded too. All other clients of the gateway keep the stream. */

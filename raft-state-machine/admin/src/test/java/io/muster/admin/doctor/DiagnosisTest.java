@@ -151,7 +151,7 @@ class DiagnosisTest {
 
         assertThat(remarks())
                 .containsExactly(
-                        "NOTE versions: the nodes differ: 1.1.0 (reads level 5) on a, b; 1.0.0 (reads level 4) on c");
+                        "NOTE versions: the nodes differ: 1.0.0 (reads level 4) on c; 1.1.0 (reads level 5) on a, b");
     }
 
     @Test
