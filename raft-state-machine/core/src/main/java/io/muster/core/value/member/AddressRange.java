@@ -45,7 +45,8 @@ public record AddressRange(String prefix, int length) {
     /** A stored pool may have its host in the digits of any script, and must keep its members. */
     private static String withAsciiDigits(String text) {
         StringBuilder ascii = new StringBuilder();
-        for (char each : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
             int digit = Character.digit(each, 16);
             ascii.append(digit < 0 ? each : Character.forDigit(digit, 16));
         }
