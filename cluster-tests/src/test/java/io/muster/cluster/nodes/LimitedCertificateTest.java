@@ -8,13 +8,16 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptor;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.muster.cli.Main;
 import io.muster.cluster.ShardRouter;
 import io.muster.cluster.kafka.KafkaSetup;
@@ -227,18 +230,17 @@ class LimitedCertificateTest {
             assertThat(ids(stub, all.toBuilder().setIdPrefix(FOREIGN).build())).isEmpty();
             assertThat(IntStream.range(0, SHARDS)
                             .boxed()
-                            .flatMap(shard ->
-                                    ids(
-                                            stub,
-                                            all.toBuilder()
-                                                    .setLocal(true)
-                                                    .setShard(shard)
-                                                    .build())
-                                            .stream()))
+                            .flatMap(shard -> ids(stub.withInterceptors(forwardedFor(shard)), all).stream()))
                     .as("a request that looks forwarded")
                     .containsExactlyInAnyOrderElementsOf(OWN);
         }
         assertThat(ids(node.admin(), ListGroupsRequest.getDefaultInstance())).containsAll(OTHERS);
+    }
+
+    private static ClientInterceptor forwardedFor(int shard) {
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("muster-forwarded-shard", Metadata.ASCII_STRING_MARSHALLER), String.valueOf(shard));
+        return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
     @Test

@@ -294,7 +294,7 @@ public final class AdminService implements BindableService, AutoCloseable {
     }
 
     private RaiseFeatureLevelResponse raiseFeatureLevel(RaiseFeatureLevelRequest request) {
-        OptionalInt forwarded = ForwardingHeader.shardOf(request);
+        OptionalInt forwarded = ForwardingHeader.shard();
         return forwarded.isPresent() ? raise(forwarded.getAsInt(), request) : raiseEveryShard(request, states.ofAll());
     }
 

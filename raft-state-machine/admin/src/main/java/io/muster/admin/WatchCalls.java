@@ -61,7 +61,7 @@ final class WatchCalls {
             AdminWire.GroupRequest request, ServerCallStreamObserver<AdminWire.WatchGroupResponse> stream) {
         String groupId = request.getGroupId();
         int shard = leaders.shardOf(groupId);
-        boolean forwarded = LeaderCalls.isForwarded(request);
+        boolean forwarded = LeaderCalls.isForwarded();
         register(
                 stream,
                 () -> feeds.computeIfAbsent(groupId, id -> new GroupFeed(id, shard, leaders, groups, thread))

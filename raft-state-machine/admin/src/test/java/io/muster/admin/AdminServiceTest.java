@@ -9,7 +9,9 @@ import com.google.rpc.BadRequest;
 import com.google.rpc.ResourceInfo;
 import com.google.rpc.RetryInfo;
 import io.grpc.Context;
+import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.muster.admin.call.LeaderCalls;
 import io.muster.rpc.RpcServer;
@@ -25,7 +27,6 @@ import io.muster.testing.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -139,14 +140,14 @@ class AdminServiceTest {
     }
 
     @Test
-    void forwardedRead_carriesTheDeadlineAndTheOldMark_andEndsWithItsLeader() throws Exception {
+    void forwardedRead_carriesTheDeadline_andEndsWithItsLeader() throws Exception {
         a.leaderId = "old";
         CompletableFuture<Throwable> refusal = CompletableFuture.supplyAsync(
                 () -> catchThrowable(() -> a.stub().groupHistory(GROUP)), Threads.ONE_EACH);
         Context call = oldNodeCall.get(60, TimeUnit.SECONDS);
         assertThat(call.getDeadline().timeRemaining(TimeUnit.MILLISECONDS))
                 .isBetween(LeaderCalls.TIMEOUT_MILLIS, 120_000L);
-        assertThat(oldNodeRequest).asHexString().isEqualTo("0A01671001");
+        assertThat(oldNodeRequest).isEqualTo(GROUP.toByteArray());
 
         a.leaderId = "b";
 
@@ -156,12 +157,13 @@ class AdminServiceTest {
     }
 
     @Test
-    void callOfAnOldNode_isForItsShardOnly_andIsNotPassedOn() throws IOException {
-        AdminWire.RaiseFeatureLevelRequest forwarded =
-                AdminWire.RaiseFeatureLevelRequest.parseFrom(HexFormat.of().parseHex("080410011801"));
+    void forwardedCall_isForItsShardOnly_andIsNotPassedOn() {
+        AdminWire.RaiseFeatureLevelRequest raise =
+                AdminWire.RaiseFeatureLevelRequest.newBuilder().setLevel(4).build();
 
-        assertThatThrownBy(() -> a.stub().raiseFeatureLevel(forwarded)).hasMessageContaining("shard 1 has no leader");
-        assertThat(b.stub().raiseFeatureLevel(forwarded).getLevel()).isEqualTo(4);
+        assertThatThrownBy(() -> forwardedTo(a, 1).raiseFeatureLevel(raise))
+                .hasMessageContaining("shard 1 has no leader");
+        assertThat(forwardedTo(b, 1).raiseFeatureLevel(raise).getLevel()).isEqualTo(4);
         assertThat(b.submitted).containsExactly("shard 1 to 4");
     }
 
@@ -178,9 +180,14 @@ class AdminServiceTest {
         b.change("g", 7);
 
         assertThat(a.stub().describeGroup(GROUP).getGroupEpoch()).isEqualTo(7);
-        assertThatThrownBy(() -> a.stub()
-                        .describeGroup(GROUP.toBuilder().setForwarded(true).build()))
-                .hasMessageContaining("has no leader");
+        assertThatThrownBy(() -> forwardedTo(a, 0).describeGroup(GROUP)).hasMessageContaining("has no leader");
+    }
+
+    /** Marks calls as a node of 0.7.0 does. */
+    private static AdminServiceGrpc.AdminServiceBlockingStub forwardedTo(AdminNode node, int shard) {
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("muster-forwarded-shard", Metadata.ASCII_STRING_MARSHALLER), String.valueOf(shard));
+        return node.stub().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     private static void assertInvalid(String field, Throwable refusal) {

@@ -78,7 +78,7 @@ public final class AdminGroupCodec {
         return group.hasMigration() || group.getType() == AdminWire.GroupType.GROUP_TYPE_CLASSIC;
     }
 
-    /** Whether a listed group passes the request's filters. A node of feature level 4 ignores them, so its callers check. */
+    /** Whether a listed group passes the request's filters. */
     public static boolean passes(AdminWire.GroupListing group, AdminWire.ListGroupsRequest filters) {
         return group.getGroupId().startsWith(filters.getIdPrefix())
                 && group.getGroupId().contains(filters.getIdContains())

@@ -29,8 +29,7 @@ final class RaftKeepAlive {
     }
 
     /**
-     * Prefers the kernel's probes to pings. A busy peer answers them too, and a server of release 0.3 or older makes a client that pings
-     * reconnect.
+     * Prefers the kernel's probes to pings, because a busy peer answers them too.
      *
      * @param delegate what gRPC shows its configurator of a channel's builder
      */

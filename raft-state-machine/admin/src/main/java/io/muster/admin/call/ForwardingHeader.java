@@ -1,6 +1,5 @@
 package io.muster.admin.call;
 
-import com.google.protobuf.Message;
 import io.grpc.ClientInterceptor;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -24,9 +23,9 @@ public final class ForwardingHeader implements ServerInterceptor {
     }
 
     /** The shard that the current call was forwarded for; empty for a client's own call. Needs the call's gRPC context. */
-    public static OptionalInt shardOf(Message request) {
+    public static OptionalInt shard() {
         Integer shard = SHARD.get();
-        return shard == null ? Level4Forwarding.shardOf(request) : OptionalInt.of(shard);
+        return shard == null ? OptionalInt.empty() : OptionalInt.of(shard);
     }
 
     @Override

@@ -55,15 +55,11 @@ public record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peer
             return here.apply(request);
         }
         String leader = leadership.leaderId();
-        if (isForwarded(request) || leader.isEmpty() || leader.equals(self.nodeId())) {
+        if (isForwarded() || leader.isEmpty() || leader.equals(self.nodeId())) {
             throw noLeader(shard);
         }
         CompletableFuture<A> answer = peers.ask(
-                leader,
-                method,
-                Level4Forwarding.marked(request, shard),
-                CallDeadlines.remainingMillis(TIMEOUT_MILLIS),
-                ForwardingHeader.of(shard));
+                leader, method, request, CallDeadlines.remainingMillis(TIMEOUT_MILLIS), ForwardingHeader.of(shard));
         // A read does not wait for a silent leader that has been replaced.
         while (method.isSafe() && !CallThreads.isDoneWithin(answer, LEADER_CHECK_MILLIS)) {
             if (!shards.leadership(shard).leaderId().equals(leader)) {
@@ -112,7 +108,7 @@ public record LeaderCalls(NodeIdentity self, LocalShards shards, AdminPeers peer
         }
     }
 
-    public static boolean isForwarded(Message request) {
-        return ForwardingHeader.shardOf(request).isPresent();
+    public static boolean isForwarded() {
+        return ForwardingHeader.shard().isPresent();
     }
 }

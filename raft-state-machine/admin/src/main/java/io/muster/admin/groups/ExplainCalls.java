@@ -57,7 +57,7 @@ public record ExplainCalls(
     private GroupExplanation explain(GroupRequest request) {
         GroupExplanation ofLeader =
                 leaders.askForGroup(AdminServiceGrpc.getExplainGroupMethod(), request, this::explainHere);
-        return LeaderCalls.isForwarded(request)
+        return LeaderCalls.isForwarded()
                 ? ofLeader
                 : complete(request, health.withBrokers(request, ofLeader, isBlank(ofLeader)));
     }

@@ -62,7 +62,7 @@ public record ListGroupsCalls(
         GroupScope scope = Callers.groups();
         IntFunction<ListGroupsResponse> part =
                 shard -> scope.isLimited() ? ofShardWithin(scope, shard, request) : ofShard(shard, request, selection);
-        OptionalInt forwarded = ForwardingHeader.shardOf(request);
+        OptionalInt forwarded = ForwardingHeader.shard();
         if (forwarded.isPresent()) {
             return part.apply(forwarded.getAsInt());
         }

@@ -41,7 +41,7 @@ public record TenantCalls(LocalNode node, LeaderCalls leaders, WorkLimit listing
         if (request.getTop() < 0) {
             throw AdminErrors.invalid("top", "top must be 0 or more");
         }
-        OptionalInt forwarded = ForwardingHeader.shardOf(request);
+        OptionalInt forwarded = ForwardingHeader.shard();
         if (forwarded.isPresent()) {
             return listShard(forwarded.getAsInt(), request);
         }
@@ -115,7 +115,7 @@ public record TenantCalls(LocalNode node, LeaderCalls leaders, WorkLimit listing
                 request.getTenant(),
                 request.hasMaxGroups() ? request.getMaxGroups() : TenantLimit.ANY,
                 request.hasMaxMembers() ? request.getMaxMembers() : TenantLimit.ANY);
-        OptionalInt forwarded = ForwardingHeader.shardOf(request);
+        OptionalInt forwarded = ForwardingHeader.shard();
         IntStream shards = forwarded.isPresent() ? forwarded.stream() : allShards();
         CallThreads.all(shards.boxed(), shard -> limitShard(shard, request, limit));
         return LimitTenantResponse.getDefaultInstance();
