@@ -34,7 +34,7 @@ record ClientExamples(String address, Path tlsDirectory) {
                 new ProcessBuilder("sh", "-c", tools).start().waitFor() == 0,
                 "protobuf-compiler, protobuf-compiler-grpc, python3-grpcio or python3-protobuf is not installed");
         String script = """
-            sed -f ../deploy/src/build/standalone-proto.sed ../raft-state-machine/src/main/proto/admin.proto >"$0/admin.proto"
+            cp ../raft-state-machine/src/main/proto/admin.proto "$0"
             protoc -I "$0" --python_out="$0" --grpc_out="$0" \\
                 --plugin=protoc-gen-grpc="$(command -v grpc_python_plugin)" admin.proto
             PYTHONPATH=$0 no_grpc_proxy=127.0.0.1,localhost /usr/bin/python3 "$@"
