@@ -6,6 +6,7 @@ import io.muster.core.message.FeatureLevel;
 import io.muster.node.data.StartException;
 import io.muster.raft.apply.FatalHandler;
 import io.muster.rpc.client.AdminPeers;
+import io.muster.rpc.client.AdminPeers.Peer;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.NodeStatusRequest;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +53,8 @@ final class ReleaseFloor implements AutoCloseable {
             String nodeId, KnownNodes nodes, @Nullable ClusterCredentials credentials, FatalHandler fatalHandler)
             throws StartException {
         ReleaseFloor floor = new ReleaseFloor(nodeId, nodes, credentials);
-        Optional<String> refusal = floor.askNodes();
+        // Its own port is not open yet, and its address may be silent until it is.
+        Optional<String> refusal = floor.askNodes(peer -> !peer.nodeId().equals(nodeId));
         if (refusal.isPresent()) {
             floor.close();
             throw new StartException(refusal.get());
@@ -72,14 +75,14 @@ final class ReleaseFloor implements AutoCloseable {
         }
         timer.after(
                 PERIOD_MILLIS,
-                () -> askNodes()
+                () -> askNodes(_ -> true)
                         .ifPresentOrElse(refusal -> fatalHandler.fatal(refusal, null), () -> watch(fatalHandler)));
     }
 
     /** Returns why this node must not run, if there is a reason. */
-    private Optional<String> askNodes() {
+    private Optional<String> askNodes(Predicate<Peer> asked) {
         NodeDirectory directory = nodes.current();
-        Map<String, NodeState> states = statesOf(directory);
+        Map<String, NodeState> states = statesOf(directory, asked);
         reached = states.values().stream().anyMatch(ReleaseFloor::hasReachedFloor);
         Optional<String> older = states.keySet().stream()
                 .filter(id -> !reached && states.get(id).getSupportedFeatureLevel() < FeatureLevel.FLOOR)
@@ -97,11 +100,12 @@ final class ReleaseFloor implements AutoCloseable {
     }
 
     /** Those that answer in time. A silent node does not hold up the start in a cluster that has reached the floor. */
-    private Map<String, NodeState> statesOf(NodeDirectory directory) {
+    private Map<String, NodeState> statesOf(NodeDirectory directory, Predicate<Peer> asked) {
         peers.update(AdminPeers.of(directory));
         Map<String, NodeState> states = new ConcurrentSkipListMap<>();
         CompletableFuture<?> enough = new CompletableFuture<>();
         CompletableFuture<?>[] calls = peers.all().stream()
+                .filter(asked)
                 .map(peer -> peers.ask(
                                 peer.nodeId(),
                                 AdminServiceGrpc.getNodeStatusMethod(),
