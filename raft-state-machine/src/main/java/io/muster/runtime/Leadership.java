@@ -153,6 +153,14 @@ final class Leadership {
      */
     private void proposeFirstChange() {
         try {
+            if (isBelowFloor() && !ports.floorSupported().getAsBoolean()) {
+                LOG.atInfo()
+                        .addKeyValue("shard", term.inbox().shard())
+                        .log("the shard waits for a majority of nodes that support feature level "
+                                + FeatureLevel.FLOOR);
+                refuseAndRetry();
+                return;
+            }
             var _ = firstChange()
                     .whenComplete((applied, failure) -> onFirstChange(failure == null && applied, failure));
         } catch (RuntimeException e) {
@@ -162,21 +170,16 @@ final class Leadership {
 
     /** No decision is made below the floor, so the first change raises a shard that an older release has left there (ADR 2). */
     private CompletableFuture<Boolean> firstChange() {
-        if (ports.groups().isNew()) {
-            return proposeMark(FeatureLevel.SUPPORTED);
-        }
-        if (ports.groups().featureLevel() >= FeatureLevel.FLOOR) {
-            return proposeMark(0);
-        }
-        if (!ports.floorSupported().getAsBoolean()) {
-            LOG.atInfo()
-                    .addKeyValue("shard", term.inbox().shard())
-                    .log("the shard waits for a majority of nodes that support feature level " + FeatureLevel.FLOOR);
-            return CompletableFuture.completedFuture(false);
+        if (!isBelowFloor()) {
+            return proposeMark(ports.groups().isNew() ? FeatureLevel.SUPPORTED : 0);
         }
         return InheritedCommits.requireFences(ports.groups(), proposals)
                 .thenCompose(written ->
                         written ? proposeMark(FeatureLevel.FLOOR) : CompletableFuture.completedFuture(false));
+    }
+
+    private boolean isBelowFloor() {
+        return !ports.groups().isNew() && ports.groups().featureLevel() < FeatureLevel.FLOOR;
     }
 
     /** @param level to which the shard is raised; 0 if it is not */
@@ -197,9 +200,13 @@ final class Leadership {
                     .addKeyValue("term", term.number())
                     .setCause(cause)
                     .log("the first entry of this leadership could not be stored; it is tried again");
-            mailboxes.refuseAll(GroupError.COORDINATOR_NOT_AVAILABLE, NOT_BEGUN);
-            term.schedule(TermExecutor.RETRY_MILLIS, this::proposeFirstChange);
+            refuseAndRetry();
         }
+    }
+
+    private void refuseAndRetry() {
+        mailboxes.refuseAll(GroupError.COORDINATOR_NOT_AVAILABLE, NOT_BEGUN);
+        term.schedule(TermExecutor.RETRY_MILLIS, this::proposeFirstChange);
     }
 
     /** Refuses all that is undecided. A proposal in flight is refused when its outcome arrives. */

@@ -36,7 +36,7 @@ final class CallLimitsTest {
     private final List<Thread> waitingForBrokers = new CopyOnWriteArrayList<>();
     private final AdminNode node = new AdminNode("a", "a", Optional.of((_, _) -> neverAnswer()), Optional.empty());
 
-    private enum Kind {
+    enum Kind {
         STATUS("admin", 2),
         DIGEST("admin-digest", 1),
         SNAPSHOT("admin-slow", 2),
