@@ -84,8 +84,9 @@ final class ReleaseFloor implements AutoCloseable {
         NodeDirectory directory = nodes.current();
         Map<String, NodeState> states = statesOf(directory, asked);
         reached = states.values().stream().anyMatch(ReleaseFloor::hasReachedFloor);
-        Optional<String> older = states.keySet().stream()
-                .filter(id -> !reached && states.get(id).getSupportedFeatureLevel() < FeatureLevel.FLOOR)
+        Optional<String> older = states.entrySet().stream()
+                .filter(state -> !reached && state.getValue().getSupportedFeatureLevel() < FeatureLevel.FLOOR)
+                .map(Map.Entry::getKey)
                 .findFirst();
         List<String> voters = directory.callable().stream()
                 .filter(node -> node.state() != NodeDirectory.State.JOINING)
