@@ -121,7 +121,6 @@ public final class AdminErrors {
                     NON_EMPTY_GROUP,
                     MEMBER_ID_REQUIRED,
                     REBALANCE_IN_PROGRESS,
-                    GROUP_SUBSCRIBED_TO_TOPIC,
                     CONNECTION_SUPERSEDED -> Status.FAILED_PRECONDITION;
         };
         return status.withDescription(message.isEmpty() ? error.name() : message);

@@ -26,7 +26,6 @@ public enum GroupError {
     /** A classic member must rejoin. */
     REBALANCE_IN_PROGRESS,
     NON_EMPTY_GROUP,
-    GROUP_SUBSCRIBED_TO_TOPIC,
     /** The member has moved to a newer connection, so requests on this one are stale. */
     CONNECTION_SUPERSEDED,
     /** This node does not lead the group's shard, or the outcome of the command is unknown. */
