@@ -100,14 +100,11 @@ public final class WarmUp {
 
     /** Returns the member's epoch. */
     private static int send(ScratchShard shard, MemberHeartbeat heartbeat) {
-        Response response = ask(shard, heartbeat.withConnection(CONNECTION));
-        if (response instanceof Response.ConsumerHeartbeatResponse answer) {
-            return answer.memberEpoch();
-        }
-        if (response instanceof Response.StreamsHeartbeatResponse answer) {
-            return answer.memberEpoch();
-        }
-        throw new IllegalStateException("a heartbeat was answered with " + response);
+        return switch (ask(shard, heartbeat.withConnection(CONNECTION))) {
+            case Response.ConsumerHeartbeatResponse answer -> answer.memberEpoch();
+            case Response.StreamsHeartbeatResponse answer -> answer.memberEpoch();
+            case Response other -> throw new IllegalStateException("a heartbeat was answered with " + other);
+        };
     }
 
     private static ConsumerHeartbeat consumer(int group, int epoch) {

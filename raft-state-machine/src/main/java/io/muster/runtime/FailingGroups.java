@@ -84,9 +84,7 @@ final class FailingGroups {
         Failures failures = byGroup.get(groupId);
         return failures == null
                 ? MAX_RETRY_MILLIS
-                : Math.max(
-                        TermExecutor.RETRY_MILLIS,
-                        Math.min(MAX_RETRY_MILLIS, failures.lastMillis - failures.firstMillis));
+                : Math.clamp(failures.lastMillis - failures.firstMillis, TermExecutor.RETRY_MILLIS, MAX_RETRY_MILLIS);
     }
 
     /** Ordered by id. */

@@ -62,7 +62,7 @@ record ShardSweeper(TermExecutor term, CoordinatorConfig config, ShardPorts port
             return;
         }
         long spanMillis = config.consumer().sessionTimeoutMillis() / 2;
-        long pauseMillis = Math.max(1, Math.min(MAX_PAUSE_MILLIS, spanMillis * VISITS_PER_STEP / groupIds.size()));
+        long pauseMillis = Math.clamp(spanMillis * VISITS_PER_STEP / groupIds.size(), 1, MAX_PAUSE_MILLIS);
         term.schedule(config.consumer().heartbeatIntervalMillis(), () -> visitSome(groupIds.iterator(), pauseMillis));
     }
 

@@ -53,11 +53,10 @@ final class BackupText {
 
     /** The JDK's messages for the common failures are only a path. */
     static String reason(IOException failure) {
-        if (failure instanceof AccessDeniedException) {
-            return "permission denied";
-        }
-        return failure instanceof NoSuchFileException
-                ? "no such file or directory"
-                : String.valueOf(failure.getMessage());
+        return switch (failure) {
+            case AccessDeniedException _ -> "permission denied";
+            case NoSuchFileException _ -> "no such file or directory";
+            default -> String.valueOf(failure.getMessage());
+        };
     }
 }

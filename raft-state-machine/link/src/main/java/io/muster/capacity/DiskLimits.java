@@ -25,7 +25,7 @@ public record DiskLimits(long warnBelowBytes, long refuseBelowBytes, long stopBe
                 Math.min(1024 * ByteSizes.MEGABYTE, totalBytes / 5),
                 Math.min(256 * ByteSizes.MEGABYTE, totalBytes / 10),
                 Math.min(64 * ByteSizes.MEGABYTE, totalBytes / 20),
-                Math.max(MIN_LOG_BYTES, Math.min(256 * ByteSizes.MEGABYTE, totalBytes / 4 / shards)));
+                Math.clamp(totalBytes / 4 / shards, MIN_LOG_BYTES, 256 * ByteSizes.MEGABYTE));
     }
 
     /** The state that this much free space means. */

@@ -85,7 +85,7 @@ public record MemoryPlan(long heapBytes, int shards) {
 
     /** Ratis caches whole segments, so their size bounds the cache. */
     public long logSegmentBytes() {
-        return clamp(heapBytes / 16 / shards / CACHED_SEGMENTS, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES);
+        return Math.clamp(heapBytes / 16 / shards / CACHED_SEGMENTS, MIN_SEGMENT_BYTES, MAX_SEGMENT_BYTES);
     }
 
     /** For the cached entries of all shards. */
@@ -103,7 +103,7 @@ public record MemoryPlan(long heapBytes, int shards) {
      * them over all shards, so this is not divided.
      */
     public long pendingEntryBytes() {
-        return clamp(heapBytes / 16, 16 * MEGABYTE, 64 * MEGABYTE);
+        return Math.clamp(heapBytes / 16, 16 * MEGABYTE, 64 * MEGABYTE);
     }
 
     /** A shard's direct buffer. Ratis allocates it at the start, and requires that it holds the largest entry. */
@@ -113,15 +113,11 @@ public record MemoryPlan(long heapBytes, int shards) {
 
     /** For each of a shard's two memtables, and for its block cache. */
     public long storeBufferBytes() {
-        return clamp(heapBytes / 16 / shards, MEGABYTE, 16 * MEGABYTE);
+        return Math.clamp(heapBytes / 16 / shards, MEGABYTE, 16 * MEGABYTE);
     }
 
     /** What RocksDB takes outside the JVM for all shards. */
     public long storeBytes() {
         return 3 * storeBufferBytes() * shards;
-    }
-
-    private static long clamp(long value, long min, long max) {
-        return Math.max(min, Math.min(max, value));
     }
 }

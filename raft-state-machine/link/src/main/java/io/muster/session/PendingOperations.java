@@ -150,13 +150,11 @@ final class PendingOperations {
     }
 
     private static long timeoutMillis(BrokerOperation operation) {
-        if (operation instanceof BrokerOperation.AskGateways) {
-            return OBSERVATION_TIMEOUT_MILLIS;
-        }
-        if (operation instanceof BrokerOperation.ReadOffsets read) {
-            return TIMEOUT_MILLIS + read.searchMillis();
-        }
-        return operation.isFirstJoin() ? JOIN_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
+        return switch (operation) {
+            case BrokerOperation.AskGateways _ -> OBSERVATION_TIMEOUT_MILLIS;
+            case BrokerOperation.ReadOffsets read -> TIMEOUT_MILLIS + read.searchMillis();
+            default -> operation.isFirstJoin() ? JOIN_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
+        };
     }
 
     private long termOf(String groupId) {

@@ -13,7 +13,6 @@ import io.muster.rpc.proto.AdminWire.GroupHistoryEntry;
 import io.muster.support.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -69,15 +68,15 @@ public final class GroupText {
 
     /** @param entries oldest first */
     public static String history(String groupId, List<GroupHistoryEntry> entries) {
-        List<GroupHistoryEntry> newestFirst = new ArrayList<>(entries);
-        Collections.reverse(newestFirst);
         Table table = new Table("TIME", "EPOCH", "REASON", "MEMBER", "DETAIL");
-        newestFirst.forEach(entry -> table.row(
-                Instant.ofEpochMilli(entry.getAtMillis()),
-                entry.getGroupEpoch(),
-                reason(entry),
-                orDash(entry.getMemberId()),
-                orDash(entry.getDetail())));
+        for (GroupHistoryEntry entry : entries.reversed()) {
+            table.row(
+                    Instant.ofEpochMilli(entry.getAtMillis()),
+                    entry.getGroupEpoch(),
+                    reason(entry),
+                    orDash(entry.getMemberId()),
+                    orDash(entry.getDetail()));
+        }
         return Printable.line("Group " + groupId + " " + end(entries)) + NL + NL + table;
     }
 

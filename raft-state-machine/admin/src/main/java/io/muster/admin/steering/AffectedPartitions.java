@@ -40,16 +40,13 @@ final class AffectedPartitions {
     }
 
     private static PartitionScope namedBy(Command command) {
-        if (command instanceof OperatorCommand.Pause pause) {
-            return pause.scope();
-        }
-        if (command instanceof OperatorCommand.Resume resume) {
-            return resume.scope();
-        }
-        return command instanceof OperatorCommand.StartSeek start
-                        && !start.request().force()
-                ? PartitionScope.of(start.request().partitions())
-                : PartitionScope.ALL;
+        return switch (command) {
+            case OperatorCommand.Pause pause -> pause.scope();
+            case OperatorCommand.Resume resume -> resume.scope();
+            case OperatorCommand.StartSeek start
+            when !start.request().force() -> PartitionScope.of(start.request().partitions());
+            default -> PartitionScope.ALL;
+        };
     }
 
     Group group() {

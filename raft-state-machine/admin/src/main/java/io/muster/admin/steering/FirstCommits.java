@@ -67,13 +67,11 @@ public record FirstCommits(LocalShards shards, BrokerOperations brokers) {
     }
 
     private static ClaimIdentity identityOf(Response response) {
-        if (response instanceof Response.CommitAdmitted admitted) {
-            return admitted.identity();
-        }
-        if (response instanceof Response.CommitRefused refused && !refused.claimed()) {
-            return WITHOUT_CLAIM;
-        }
-        throw new IllegalStateException("the group cannot take a commit now");
+        return switch (response) {
+            case Response.CommitAdmitted admitted -> admitted.identity();
+            case Response.CommitRefused refused when !refused.claimed() -> WITHOUT_CLAIM;
+            default -> throw new IllegalStateException("the group cannot take a commit now");
+        };
     }
 
     private List<OffsetMove> stillAbsent(String groupId, Map<TopicPartition, Long> offsets) {

@@ -101,7 +101,7 @@ public record SeekCalls(LocalGroups groups, StartOffsets startOffsets, BrokerOpe
     private static int searchMillis(SeekPosition position, long timeoutMillis, int countPercent) {
         if (position.kind() == SeekPosition.Kind.SKIP) {
             long leftMillis = CallDeadlines.remainingMillis(LeaderCalls.TIMEOUT_MILLIS);
-            return (int) Math.max(1, Math.min(MAX_SEARCH_MILLIS, leftMillis / 100 * countPercent));
+            return (int) Math.clamp(leftMillis / 100 * countPercent, 1, MAX_SEARCH_MILLIS);
         }
         return position.kind() == SeekPosition.Kind.TIME ? (int) Math.min(MAX_SEARCH_MILLIS, timeoutMillis) : 0;
     }

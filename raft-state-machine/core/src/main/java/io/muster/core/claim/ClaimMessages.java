@@ -89,18 +89,12 @@ final class ClaimMessages {
     }
 
     private static String underWay(BrokerOperation operation) {
-        if (operation.isFirstJoin()) {
-            return "being taken";
-        }
-        if (operation instanceof BrokerOperation.AskGateways || operation instanceof BrokerOperation.ReadMembers) {
-            return "reading the classic group";
-        }
-        if (operation instanceof BrokerOperation.Fence) {
-            return "fence under way";
-        }
-        if (operation instanceof BrokerOperation.CheckExistence) {
-            return "looking whether the brokers have anything left of it";
-        }
-        return operation instanceof BrokerOperation.Leave ? "being given up" : "heartbeat under way";
+        return switch (operation) {
+            case BrokerOperation.AskGateways _, BrokerOperation.ReadMembers _ -> "reading the classic group";
+            case BrokerOperation.Fence _ -> "fence under way";
+            case BrokerOperation.CheckExistence _ -> "looking whether the brokers have anything left of it";
+            case BrokerOperation.Leave _ -> "being given up";
+            default -> operation.isFirstJoin() ? "being taken" : "heartbeat under way";
+        };
     }
 }

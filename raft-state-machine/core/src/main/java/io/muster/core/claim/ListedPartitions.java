@@ -65,12 +65,11 @@ final class ListedPartitions {
     }
 
     private static Optional<List<String>> topicsOfJoin(Arrival arrival) {
-        if (arrival.command() instanceof ClassicCommand.Join join) {
-            return Optional.of(join.subscription().topics());
-        }
-        return arrival.command() instanceof ConsumerHeartbeat join
-                ? Optional.ofNullable(join.subscribedTopicNames())
-                : Optional.empty();
+        return switch (arrival.command()) {
+            case ClassicCommand.Join join -> Optional.of(join.subscription().topics());
+            case ConsumerHeartbeat join -> Optional.ofNullable(join.subscribedTopicNames());
+            default -> Optional.empty();
+        };
     }
 
     static BrokerOperation.Fence fence(GroupDraft draft, Claim.Held held) {

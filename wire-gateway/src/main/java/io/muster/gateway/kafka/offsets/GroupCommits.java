@@ -147,12 +147,12 @@ final class GroupCommits {
 
     /** The coordinator's errors carry Kafka's names. */
     private static Errors errorOf(Response response) {
-        if (response instanceof Response.CommitRefused refused) {
-            return Errors.valueOf(refused.error().name());
-        }
-        return response instanceof Response.Refused refused
-                ? Errors.valueOf(refused.error().name())
-                : Errors.COORDINATOR_NOT_AVAILABLE;
+        return switch (response) {
+            case Response.CommitRefused refused ->
+                Errors.valueOf(refused.error().name());
+            case Response.Refused refused -> Errors.valueOf(refused.error().name());
+            default -> Errors.COORDINATOR_NOT_AVAILABLE;
+        };
     }
 
     /** Sends commits in order, until one waits for the coordinator or for those before it. */
