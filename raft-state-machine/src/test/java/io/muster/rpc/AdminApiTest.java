@@ -36,6 +36,9 @@ class AdminApiTest {
             List.of(
                     "rpc AdminService.InspectGroup .*",
                     "(message|field) AdminWire.InspectGroupRequest[ .].*",
+                    "field AdminWire.(Group|RemoveMember|TransferLeadership)Request.forwarded .*",
+                    "field AdminWire.RaiseFeatureLevelRequest.(forwarded|shard) .*",
+                    "field AdminWire.ListGroupsRequest.(local|shard) .*",
                     // Only the answer of InspectGroup used this class.
                     ".*\\bWire\\b.*"));
 

@@ -92,7 +92,7 @@ interface SubscriptionContract {
             // The claim stays valid, and keeps its form until it drops topics.
             claim = subscribed(group, claim, Coverage.WIDER, false, "other");
             assertKept(broker, group);
-            claim = subscribed(group, claim, Coverage.EXACT, true, "other");
+            subscribed(group, claim, Coverage.EXACT, true, "other");
             assertThat(new Offsets(broker).delete(group)).isEqualTo(Errors.NONE);
         }
     }

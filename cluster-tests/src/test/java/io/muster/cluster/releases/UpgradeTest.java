@@ -42,6 +42,7 @@ import io.muster.wire.PresenceCodec;
 import io.muster.wire.ResponseCodec;
 import io.muster.wire.WarningCodec;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -234,7 +235,7 @@ class UpgradeTest {
                         .formatted(node.id(), node.raftAddress(), node.adminAddress()))
                 .collect(Collectors.joining());
         try (Socket refusing = new Socket()) {
-            refusing.bind(new InetSocketAddress("127.0.0.1", 0));
+            refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             List<MusterNode> gateways = Stream.of("of-last-release", "of-this-build")
                     .map(id -> muster.newGateway(id, muster.nodes().getFirst()))
                     .toList();
