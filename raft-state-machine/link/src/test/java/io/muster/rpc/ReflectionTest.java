@@ -19,7 +19,6 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire;
-import io.muster.rpc.proto.Wire;
 import io.muster.security.ClusterRole;
 import io.muster.security.ClusterSecret;
 import java.io.IOException;
@@ -79,9 +78,7 @@ class ReflectionTest {
                 .setFileContainingSymbol(AdminServiceGrpc.SERVICE_NAME)
                 .build();
         assertThat(ask(withToken(), describe).getFileDescriptorResponse().getFileDescriptorProtoList())
-                .contains(
-                        AdminWire.getDescriptor().toProto().toByteString(),
-                        Wire.getDescriptor().toProto().toByteString());
+                .containsExactly(AdminWire.getDescriptor().toProto().toByteString());
     }
 
     @Test

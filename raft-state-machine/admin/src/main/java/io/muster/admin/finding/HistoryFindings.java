@@ -160,8 +160,7 @@ public record HistoryFindings(GroupFacts facts, KnownMembers members, List<Histo
                         members.name(entry.memberId()) + " had a fatal error "
                                 + Phrases.ago(facts.nowMillis() - entry.atMillis())
                                 + " and asked the whole application to shut down. Every member of that time is told so until it has gone.")
-                .setAdvice(
-                        "See that instance's log for the exception. Then start the instances again.")
+                .setAdvice("See that instance's log for the exception. Then start the instances again.")
                 .addMemberIds(entry.memberId())
                 .setSinceMillis(entry.atMillis()));
     }

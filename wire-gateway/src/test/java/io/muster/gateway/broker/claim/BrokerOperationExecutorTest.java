@@ -65,7 +65,11 @@ class BrokerOperationExecutorTest {
             describes.incrementAndGet();
             return Optional.of(new DescribeGroupsResponseData()
                     .setGroups(request.body(DescribeGroupsRequestData.class).groups().stream()
-                            .map(id -> new DescribedGroup().setGroupId(id).setGroupState("Dead"))
+                            .map(id -> new DescribedGroup()
+                                    .setGroupId(id)
+                                    .setGroupState("Dead")
+                                    .setErrorCode(Errors.GROUP_ID_NOT_FOUND.code())
+                                    .setErrorMessage("Group " + id + " not found."))
                             .toList()));
         });
         broker.answers(ApiKeys.JOIN_GROUP, request -> {
