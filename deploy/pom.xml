@@ -9,6 +9,8 @@
   <artifactId>deploy</artifactId>
   <properties>
     <licenses.phase>package</licenses.phase>
+    <!-- No test of the first tier needs the tarball or a package, and compressing them takes half a minute. -->
+    <packages.phase>none</packages.phase>
     <sbom.phase>none</sbom.phase>
   </properties>
   <dependencies>
@@ -76,6 +78,7 @@
                 <descriptor>src/main/assembly/distribution.xml</descriptor>
               </descriptors>
               <finalName>muster-${project.version}</finalName>
+              <attach>false</attach>
             </configuration>
           </execution>
         </executions>
@@ -112,7 +115,6 @@
       <properties>
         <distribution>${project.build.directory}/muster-${project.version}/muster-${project.version}</distribution>
         <packages>${project.build.directory}/packages</packages>
-        <packages.phase>package</packages.phase>
         <!-- The project has no mail address. A packager gives their own (docs/releasing.md). -->
         <deb.maintainer>The Muster authors &lt;muster@example.invalid&gt;</deb.maintainer>
       </properties>
@@ -147,6 +149,18 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
             <executions>
+              <execution>
+                <id>tarball</id>
+                <phase>${packages.phase}</phase>
+                <goals><goal>single</goal></goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/main/assembly/distribution.xml</descriptor>
+                  </descriptors>
+                  <formats><format>tar.gz</format></formats>
+                  <finalName>muster-${project.version}</finalName>
+                </configuration>
+              </execution>
               <execution>
                 <id>chart</id>
                 <phase>${packages.phase}</phase>
@@ -296,10 +310,17 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <packages.phase>package</packages.phase>
+      </properties>
+    </profile>
     <!-- The SBOM takes half a minute, for eight hashes of every jar. So only -DskipTests, the soak and a release write it. -->
     <profile>
       <id>soak</id>
       <properties>
+        <packages.phase>package</packages.phase>
         <sbom.phase>${packages.phase}</sbom.phase>
       </properties>
     </profile>
@@ -309,6 +330,7 @@
         <property><name>skipTests</name></property>
       </activation>
       <properties>
+        <packages.phase>package</packages.phase>
         <sbom.phase>${packages.phase}</sbom.phase>
       </properties>
     </profile>
@@ -327,24 +349,6 @@
       <properties>
         <packages.phase>none</packages.phase>
       </properties>
-      <build>
-        <plugins>
-          <!-- Only the unpacked distribution, without its tar.gz. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-assembly-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>distribution</id>
-                <configuration>
-                  <formats><format>dir</format></formats>
-                  <attach>false</attach>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

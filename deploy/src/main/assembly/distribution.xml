@@ -2,7 +2,6 @@
   <id>dist</id>
   <formats>
     <format>dir</format>
-    <format>tar.gz</format>
   </formats>
   <includeBaseDirectory>true</includeBaseDirectory>
   <baseDirectory>muster-${project.version}</baseDirectory>

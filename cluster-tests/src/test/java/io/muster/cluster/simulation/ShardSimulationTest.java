@@ -2,8 +2,6 @@ package io.muster.cluster.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.muster.testing.ManySeeds;
-import io.muster.testing.SeedCounts;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("virtual")
 final class ShardSimulationTest {
     private static final int SEEDS = 13;
-    private static final int ADVERTISED_SEEDS = SeedCounts.of(2);
+    private static final int ADVERTISED_SEEDS = 2;
 
     @TempDir
     private Path directory;
@@ -29,7 +27,7 @@ final class ShardSimulationTest {
     }
 
     @Test
-    @ManySeeds
+    @Tag("full")
     void steppingAside_losesNothing_whateverHappens() {
         Seeds.forEachCounted(
                 "stepping aside",
