@@ -10,6 +10,8 @@ import io.muster.rpc.proto.AdminServiceGrpc;
 import io.muster.rpc.proto.AdminWire.CheckResult;
 import io.muster.rpc.proto.AdminWire.ClusterStatusRequest;
 import io.muster.rpc.proto.AdminWire.DiagnoseRequest;
+import io.muster.rpc.proto.AdminWire.NodeFactsRequest;
+import io.muster.rpc.proto.AdminWire.NodeFactsResponse;
 import io.muster.rpc.proto.AdminWire.NodeState;
 import io.muster.rpc.proto.AdminWire.NodeStatusRequest;
 import io.muster.support.Scheduler;
@@ -99,6 +101,12 @@ class SlowNodesTest {
                     out.onNext(NodeState.newBuilder().setNodeId(id).build());
                     out.onCompleted();
                 });
+            }
+
+            @Override
+            public void nodeFacts(NodeFactsRequest request, StreamObserver<NodeFactsResponse> out) {
+                out.onNext(NodeFactsResponse.getDefaultInstance());
+                out.onCompleted();
             }
         }));
         servers.add(server);
